@@ -74,16 +74,15 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     // `load` skips a whole file if it looks like a Helm template. In that case, rerun discovery to use the file's valid
     // documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
-    let selection = select_cluster(&mut inventory, &trees, release);
-    let (components, first_ordinal) = (&inventory.parts, 0);
-    let brokers_without_ports = components.iter().filter(|component| {
-        component.role == Role::Broker && inventory.listen_ports(component, first_ordinal).is_none()
-    });
-    let omitted =
+    let selection_warnings = select_cluster(&mut inventory, &trees, release);
+    let first_ordinal = 0;
+    let brokers = inventory.parts.iter().filter(|component| component.role == Role::Broker);
+    let brokers_without_ports = brokers.filter(|broker| inventory.listen_ports(broker, first_ordinal).is_none());
+    let omission_warnings =
         brokers_without_ports.filter_map(|component| unknown_address_warning(&inventory, component)).collect();
     let connectivity =
         connectivity::connectivity(&inventory, &trees, release.known_namespace()).ok_or_else(no_broker_error);
-    Report::from(connectivity).prepend(omitted).prepend(selection).prepend(findings)
+    Report::from(connectivity).prepend(omission_warnings).prepend(selection_warnings).prepend(findings)
 }
 
 /// Reduces the inventory to one cluster: the first that matches the requested release, or else the first in the input.
@@ -101,30 +100,36 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
     let requested: Vec<_> =
         clusters.iter().filter(|cluster| inventory.first_broker(cluster).is_some_and(is_requested)).collect();
     let Some(selected) = requested.first().copied().or(clusters.first()) else { return Diagnostics::new() };
-    let warning = inventory.first_broker(selected).filter(|_| requested.len() != 1).map(|broker| {
+    let is_ambiguous = requested.len() != 1;
+    let mut warnings = Diagnostics::new();
+    if is_ambiguous && let Some(broker) = inventory.first_broker(selected) {
         let message = msg!(
             "the input contains {} independent clusters; showing the one that includes {}",
             clusters.len(),
             broker.qualified_name()
         );
         let help = "select a cluster with `-n`, or pass its release name or the name of its first broker workload";
-        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(broker.location).help(help)
-    });
+        warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(broker.location).help(help));
+    }
     inventory.retain_workloads(selected);
-    warning.into_iter().collect()
+    warnings
 }
 
 /// Computes the connectivity of a cluster that values describe, from the manifests that it renders.
 /// If the values have patches, the unpatched manifests are analysed too, to show which addresses the patches change.
 fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let namespace = Some(cluster.release.namespace.as_str());
-    let Report { value: objects, diagnostics } = super::render_patched(cluster, &[]);
-    let rendered = objects.as_deref().map(rendered::discover);
-    let rendered = rendered.and_then(|(inventory, trees)| connectivity::connectivity(&inventory, &trees, namespace));
-    let unpatched = if cluster.patches.is_empty() { None } else { render::render(cluster, &[]).ok() };
-    let unpatched = unpatched.as_deref().map(rendered::discover);
-    let unpatched = unpatched.and_then(|(inventory, trees)| connectivity::access(&inventory, &trees, namespace));
-    Report::ok(connectivity::for_values(Access::from(cluster), rendered, unpatched))
+    let Report { value: patched_objects, diagnostics } = super::render_patched(cluster, &[]);
+    let patched_connectivity = patched_objects.as_deref().and_then(|objects| {
+        let (inventory, trees) = rendered::discover(objects);
+        connectivity::connectivity(&inventory, &trees, namespace)
+    });
+    let unpatched_objects = if cluster.patches.is_empty() { None } else { render::render(cluster, &[]).ok() };
+    let unpatched_access = unpatched_objects.as_deref().and_then(|objects| {
+        let (inventory, trees) = rendered::discover(objects);
+        connectivity::access(&inventory, &trees, namespace)
+    });
+    Report::ok(connectivity::for_values(Access::from(cluster), patched_connectivity, unpatched_access))
         .prepend(lint::cap_at_warning(&diagnostics))
 }
 

@@ -16,10 +16,9 @@ const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"]
 ///
 /// The data of the agent's ConfigMap must not be patched, because the ConfigMap's name is a hash of that data.
 pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node {
-    if let Some((metadata, new)) =
-        object.at_mut(&FieldPath::from(["metadata"])).zip(patched.and_then(|patched| patched.get("metadata")))
-    {
-        metadata.clone_from(new);
+    let Some(patched_metadata) = patched.and_then(|patched| patched.get("metadata")) else { return object };
+    if let Some(metadata) = object.at_mut(&FieldPath::from(["metadata"])) {
+        metadata.clone_from(patched_metadata);
     }
     object
 }
@@ -28,20 +27,26 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
 /// A patch drops them if it replaces the whole list that contains them.
 pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
-    let Some((original, patched)) = original.at(&path).zip(patched.at_mut(&path)) else { return };
-    let is_agent = |item: &&Node| name(item).is_some_and(|name| name.starts_with(AGENT_VOLUME));
+    let Some(original_spec) = original.at(&path) else { return };
+    let Some(patched_spec) = patched.at_mut(&path) else { return };
+    let is_agent_volume = |volume: &&Node| name(volume).is_some_and(|name| name.starts_with(AGENT_VOLUME));
     // The agent's volume is the last one.
-    let Some(volume) = original.items("volumes").last().filter(is_agent) else { return };
-    append_if_missing(patched, "volumes", volume);
+    let Some(agent_volume) = original_spec.items("volumes").last().filter(is_agent_volume) else { return };
+    append_if_missing(patched_spec, "volumes", agent_volume);
     for list in ["initContainers", "containers"] {
-        for container in items_mut(patched, list).into_iter().flatten() {
-            let Some(old) = original.items(list).iter().find(|old| name(old) == name(container)) else { continue };
-            if let Some(mount) = old.items("volumeMounts").iter().find(|mount| name(mount) == name(volume)) {
-                append_if_missing(container, "volumeMounts", mount);
+        for container in items_mut(patched_spec, list).into_iter().flatten() {
+            let Some(old) = find_by_name(original_spec.items(list), container) else { continue };
+            if let Some(agent_mount) = find_by_name(old.items("volumeMounts"), agent_volume) {
+                append_if_missing(container, "volumeMounts", agent_mount);
             }
             restore_jvm_option(old, container);
         }
     }
+}
+
+/// Returns the item that has the same `name` as `namesake`.
+fn find_by_name<'a>(items: &'a [Node], namesake: &Node) -> Option<&'a Node> {
+    items.iter().find(|item| name(item) == name(namesake))
 }
 
 /// Copies the agent's JVM option from the container `original` to `patched`, if `patched` runs `java` and lacks it.
@@ -68,33 +73,36 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
 pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
     let projected =
         volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
-    volumes
-        .iter()
-        .chain(projected)
-        .filter_map(|source| name(source.get("configMap")?))
-        .any(|name| former_names.contains(name))
+    let config_maps = volumes.iter().chain(projected).filter_map(|source| source.get("configMap"));
+    config_maps.filter_map(name).any(|config_map_name| former_names.contains(config_map_name))
 }
 
 /// Replaces each of `former_names` in the volumes of a workload with the ConfigMap's current name.
 pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeSet<String>) {
-    let volumes = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)).and_then(|pod| items_mut(pod, "volumes"));
-    let rename = |source: &mut Node| {
-        if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
-            && former_names.contains(name)
-        {
-            name.push_str(CONFIG_MAP_V2_SUFFIX);
+    let Some(pod_spec) = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)) else { return };
+    let Some(volumes) = items_mut(pod_spec, "volumes") else { return };
+    for volume in volumes {
+        update_config_map_name(volume, former_names);
+        let Some(projected) = volume.at_mut(&FieldPath::from(["projected"])) else { continue };
+        for source in items_mut(projected, "sources").into_iter().flatten() {
+            update_config_map_name(source, former_names);
         }
-    };
-    for volume in volumes.into_iter().flatten() {
-        rename(volume);
-        let projected = volume.at_mut(&FieldPath::from(["projected"]));
-        projected.and_then(|projected| items_mut(projected, "sources")).into_iter().flatten().for_each(rename);
+    }
+}
+
+/// Updates `configMap.name` of a volume or of a projected volume source, if it is one of `former_names`.
+fn update_config_map_name(source: &mut Node, former_names: &BTreeSet<String>) {
+    if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
+        && former_names.contains(name)
+    {
+        name.push_str(CONFIG_MAP_V2_SUFFIX);
     }
 }
 
 /// Appends `item` to the existing list `parent[key]`, unless the list has an item with the same `name`.
 fn append_if_missing(parent: &mut Node, key: &str, item: &Node) {
-    if let Some(items) = items_mut(parent, key).filter(|items| items.iter().all(|other| name(other) != name(item))) {
+    let Some(items) = items_mut(parent, key) else { return };
+    if find_by_name(items, item).is_none() {
         items.push(item.clone());
     }
 }

@@ -16,8 +16,12 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
     let origins = templates_by_offset(sources, findings);
     let note = |location: Location| {
         // The finding is in the last document that starts at or before its location.
-        let ((source, _), template) = origins.range(..=(location.source, location.span.range().start)).next_back()?;
-        let template = template.as_deref().filter(|_| *source == location.source)?;
+        let finding_start = (location.source, location.span.range().start);
+        let ((document_source, _), template) = origins.range(..=finding_start).next_back()?;
+        if *document_source != location.source {
+            return None;
+        }
+        let template = template.as_deref()?;
         let name = template.escape_debug();
         Some(match templates.iter().find_map(|file| find_source_values(sources, *file, template, location)) {
             Some(values) => msg!("this line is rendered from {} in {}", values, name),
@@ -52,21 +56,27 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
 fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let source = sources.get(file)?;
     let (_, relative_path) = template.rsplit_once("/templates/")?;
-    // Continue only if the file's path ends in `templates/` and the template's relative path.
-    source.name.replace('\\', "/").strip_suffix(relative_path)?.strip_suffix("templates/")?;
+    let file_path = source.name.replace('\\', "/");
+    let holds_template = file_path.strip_suffix(relative_path).is_some_and(|parent| parent.ends_with("templates/"));
+    if !holds_template {
+        return None;
+    }
     let rendered = sources.text(location.source);
-    let start = rendered.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
-    let line = rendered.get(start..)?.lines().next()?.trim();
-    let key = line.split_inclusive([':', '=']).next()?;
-    let lines: Vec<&str> = source.text.lines().map(str::trim).collect();
-    let matching = lines.iter().enumerate().filter_map(|(index, candidate)| match key {
+    let line_start = rendered.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
+    let rendered_line = rendered.get(line_start..)?.lines().next()?.trim();
+    let key = rendered_line.split_inclusive([':', '=']).next()?;
+    let template_lines: Vec<&str> = source.text.lines().map(str::trim).collect();
+    let matching = template_lines.iter().enumerate().filter_map(|(index, candidate)| match key {
         // For an env var, inspect the `value:` on the next line. Skip other `name:` lines, which rarely cause findings.
-        "- name:" if *candidate == line => lines.get(index + 1),
+        "- name:" if *candidate == rendered_line => template_lines.get(index + 1),
         "- name:" | "name:" => None,
         _ => candidate.starts_with(key).then_some(candidate),
     });
     let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect_set();
-    referenced.first().filter(|only| referenced.len() == 1 && !only.is_empty()).cloned()
+    if referenced.len() > 1 {
+        return None;
+    }
+    referenced.first().filter(|values| !values.is_empty()).cloned()
 }
 
 /// Returns the values that a template line refers to, as `--set` paths.

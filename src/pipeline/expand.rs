@@ -118,15 +118,16 @@ pub(super) fn expand(
 
 /// Serializes the objects so that Helm attributes them to the template of the `RocketMQCluster` document.
 pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[Rendered]) -> String {
-    let text = objects
-        .iter()
-        .flat_map(|object| match origin {
-            Origin { source: Some(source), .. } => [SOURCE_PREFIX, source, "\n", &object.text],
+    let mut text = String::new();
+    for object in objects {
+        match origin {
+            Origin { source: Some(source), .. } => text.extend([SOURCE_PREFIX, source.as_str(), "\n"]),
             // Helm 4 writes the `# Source:` comment itself.
-            Origin { filename: Some(_), .. } => ["---\n", "", "", &object.text],
-            _ => [TEMPLATE_SOURCE_PREFIX, object.template, "\n", &object.text],
-        })
-        .collect();
+            Origin { filename: Some(_), .. } => text.push_str("---\n"),
+            _ => text.extend([TEMPLATE_SOURCE_PREFIX, object.template, "\n"]),
+        }
+        text.push_str(&object.text);
+    }
     write::with_line_ends_of(document.content(), text)
 }
 

@@ -25,8 +25,12 @@ pub(super) fn classify_inputs(
     let files = manifest_files(sources, inputs)?;
     let mut clusters: Vec<(Identity, Input)> = files.iter().flat_map(|file| cluster_objects(sources, *file)).collect();
     let is_requested = |(identity, _): &(Identity, Input)| {
-        release.name.as_ref().is_none_or(|name| *name == identity.name)
-            && (release.namespace.is_none() || identity.namespace.is_none() || release.namespace == identity.namespace)
+        let matches_name = release.name.as_ref().is_none_or(|name| *name == identity.name);
+        let matches_namespace = match (&release.namespace, &identity.namespace) {
+            (Some(requested), Some(actual)) => requested == actual,
+            _ => true,
+        };
+        matches_name && matches_namespace
     };
     if clusters.iter().any(is_requested) {
         clusters.retain(is_requested);

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 
 use super::expand::{self, RmqResource};
 use crate::analysis::connectivity;
+use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::lint::{self, SkippedFile, rules};
 use crate::analysis::load::{InputItem, LoadedInput, load};
 use crate::analysis::survival::Setup;
@@ -66,18 +67,37 @@ pub fn lint(sources: &Sources, files: &[SourceId]) -> LintReport {
 /// Lints files like [`lint`], but returns `None` as soon as two files define the same workload.
 #[cfg(feature = "cli")]
 pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> Option<LintReport> {
-    let mut defined = BTreeSet::new();
-    let defines_only_new_workloads = |file: &SourceId| {
-        let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
-        let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
-        keys.into_iter().all(|key| defined.insert(key))
-    };
-    if files.len() != 1 && !files.iter().all(defines_only_new_workloads) {
+    if files.len() > 1 && have_workload_in_common(sources, files) {
         return None;
     }
     let report = lint(sources, files);
     let has_duplicate_workloads = report.has_twins;
-    (!has_duplicate_workloads).then_some(report)
+    if has_duplicate_workloads { None } else { Some(report) }
+}
+
+/// Returns true if two of the files define the same workload. Stops reading at the first duplicate.
+#[cfg(feature = "cli")]
+fn have_workload_in_common(sources: &Sources, files: &[SourceId]) -> bool {
+    let mut defined = BTreeSet::new();
+    for file in files {
+        let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
+        let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
+        for key in keys {
+            if !defined.insert(key) {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+/// Returns true if workloads with the same identity are defined in different files.
+fn has_workload_in_several_files(inventory: &Inventory) -> bool {
+    let key_and_file =
+        |workload: &Workload| workload.location.map(|location| (workload.identity.key(), location.source));
+    let definitions: BTreeSet<(String, SourceId)> = inventory.workloads.iter().filter_map(key_and_file).collect_set();
+    let keys: BTreeSet<&String> = definitions.iter().map(|(key, _)| key).collect_set();
+    keys.len() < definitions.len()
 }
 
 /// Lints files that are already loaded.
@@ -87,12 +107,7 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let mut result = check_items(sources, loaded);
     result.findings.extend(overridden.iter().map(lint::duplicate_workload_finding).collect());
     let LoadedInput { inventory, documents, trees, config_files, .. } = &*loaded;
-    let definitions = inventory.workloads.iter();
-    let definitions: BTreeSet<(String, SourceId)> =
-        definitions.filter_map(|workload| Some((workload.identity.key(), workload.location?.source))).collect_set();
-    let names: BTreeSet<&String> = definitions.iter().map(|(name, _)| name).collect_set();
-    let has_duplicate_workloads = names.len() < definitions.len();
-    result.has_twins = has_duplicate_workloads;
+    result.has_twins = has_workload_in_several_files(inventory);
     // `seen` counts what was checked. `unseen` and `unseen_said` list what could not be checked, as text and messages.
     if result.seen == 0 {
         for unclassified in &inventory.unsure {
@@ -114,7 +129,8 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     result
 }
 
-/// Returns the findings about each input file itself, followed by the address findings, lowered to warnings.
+/// Returns the findings about each input file itself, followed by the findings about addresses. Only the latter are
+/// lowered to warnings.
 pub(super) fn address_findings(sources: &Sources, loaded: &LoadedInput<'_>) -> Diagnostics {
     let mut findings = check_items(sources, loaded).findings;
     let mut about_addresses =
@@ -188,7 +204,8 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
     let suggests_correction = |finding: &Diagnostic| finding.said.iter().any(Message::is_suggestion);
     let is_unrelated_key = |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !suggests_correction(finding);
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
-        return result.left.push((file, SkippedFile::ChartValues));
+        result.left.push((file, SkippedFile::ChartValues));
+        return;
     }
     result.seen += 1;
     result.findings.extend(findings);

@@ -24,7 +24,7 @@ mod survival;
 use crate::analysis::lint::check_cluster;
 use crate::cluster::{self, Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Report, Severity, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg, nearest};
 use crate::i18n::Language;
 use crate::render::install_notes::{self, ApplyCommands};
 use crate::render::{self, Rendered};
@@ -169,25 +169,34 @@ pub fn cluster_without_notes(sources: &Sources, inputs: &[Input], release: &Requ
 
 /// Renders the objects that `only` selects.
 fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
-    let selected = render_patched(cluster, only).try_map(|mut objects| {
-        if let Some(selector) = only.iter().find(|selector| !objects.iter().any(|object| object.matches(selector))) {
-            return Err(nothing_selected_error(selector, &objects).into());
-        }
-        // If a selected component mounts the Java agent, also include the agent's ConfigMap. The ConfigMap's name
-        // changes between `rmq` versions, so it may not exist in the cluster yet.
-        let needs_agent = objects.iter().any(|object| {
-            object.component.role().is_some_and(|role| cluster.mounts_agent(role))
-                && only.iter().any(|selector| object.component.matches(selector))
-        });
-        objects.retain(|object| {
-            only.is_empty()
-                || only.iter().any(|selector| object.matches(selector))
-                || (needs_agent && object.is_agent_config_map())
-        });
-        Ok(objects)
-    });
+    let selected = render_patched(cluster, only).try_map(|objects| select_objects(cluster, objects, only));
     let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
     selected.prepend(too_large).fail_on_errors()
+}
+
+/// Keeps the objects that `only` selects, or all objects if `only` is empty. Fails if a selector matches no object.
+fn select_objects(
+    cluster: &Cluster,
+    mut objects: Vec<Rendered>,
+    only: &[String],
+) -> Result<Vec<Rendered>, Diagnostics> {
+    if only.is_empty() {
+        return Ok(objects);
+    }
+    for selector in only {
+        if !objects.iter().any(|object| object.matches(selector)) {
+            return Err(nothing_selected_error(selector, &objects).into());
+        }
+    }
+    // If a selected component mounts the Java agent, also include the agent's ConfigMap. The ConfigMap's name changes
+    // between `rmq` versions, so it may not exist in the cluster yet.
+    let needs_agent = objects.iter().any(|object| {
+        let mounts_agent = object.component.role().is_some_and(|role| cluster.mounts_agent(role));
+        mounts_agent && only.iter().any(|selector| object.component.matches(selector))
+    });
+    let is_selected = |object: &Rendered| only.iter().any(|selector| object.matches(selector));
+    objects.retain(|object| is_selected(object) || (needs_agent && object.is_agent_config_map()));
+    Ok(objects)
 }
 
 /// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
@@ -202,6 +211,7 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
     let names = objects.iter().map(|object| format!("{}/{}", object.kind, object.name));
     let candidates: Vec<String> = render::Component::names().map(str::to_owned).chain(names).collect();
     let help = match nearest(selector, candidates.iter().map(String::as_str)) {
+        // The selector is a valid component name, yet it matches no object.
         Some(suggestion) if suggestion == selector => {
             "these values do not render that component; use `-o name` to list the rendered objects".into()
         }

@@ -24,9 +24,10 @@ pub(super) fn check(objects: &[Rendered]) -> Diagnostics {
 /// Returns an error if the stored object would exceed its size limit, and a warning if only its YAML exceeds the etcd
 /// limit. Returns `None` if the object fits or cannot be parsed.
 fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
-    let (tree, name) = (patch::parse_without_locations(&object.text)?, format!("{}/{}", object.kind, object.name));
-    let data = tree.get("data").and_then(Node::as_mapping).filter(|_| object.kind == "ConfigMap");
-    let (size, limit) = match data {
+    let tree = patch::parse_without_locations(&object.text)?;
+    let name = format!("{}/{}", object.kind, object.name);
+    let config_map_data = if object.kind == "ConfigMap" { tree.get("data").and_then(Node::as_mapping) } else { None };
+    let (size, limit) = match config_map_data {
         Some(data) => {
             (data.iter().filter_map(|entry| entry.value.as_str()).map(str::len).sum(), CONFIG_MAP_LIMIT_BYTES)
         }
@@ -47,11 +48,12 @@ fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
     } else {
         return None;
     };
-    Some(diagnostic.help(if object.component.role() == Some(Role::Topics) {
+    let help = if object.component.role() == Some(Role::Topics) {
         "declare fewer topics and consumer groups, and create the others with `mqadmin`"
     } else {
         "move large values out of this object, for example into a volume"
-    }))
+    };
+    Some(diagnostic.help(help))
 }
 
 /// Returns a lower bound of a node's size in bytes when stored as protobuf. Each string adds a tag and a length byte.

@@ -13,6 +13,20 @@ use crate::render::{self, Component, Rendered};
 use crate::yaml::edit::{self, diff};
 use crate::yaml::{self, Duplicates, Node, Value, write};
 
+/// The YAML tree of an object as rendered, and with the patches applied so far.
+struct PatchedTree {
+    before: Node,
+    after: Node,
+}
+
+impl PatchedTree {
+    /// Parses an object to which no patch has been applied yet.
+    fn parse(object: &Rendered) -> Option<Self> {
+        let node = parse_without_locations(&object.text)?;
+        Some(Self { before: node.clone(), after: node })
+    }
+}
+
 /// Applies every patch of a cluster to its objects.
 ///
 /// # Diagnostics
@@ -20,25 +34,18 @@ use crate::yaml::{self, Duplicates, Node, Value, write};
 /// Reports `PATCH_WITHOUT_TARGET`, the diagnostics of [`Patch::apply`], and the schema errors of each changed object.
 pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
-    // For each patched object, the original YAML tree and the tree after the patches applied so far.
-    let mut trees: Vec<Option<(Node, Node)>> = objects.iter().map(|_| None).collect();
+    // One entry per object. It stays `None` until a patch targets the object.
+    let mut trees: Vec<Option<PatchedTree>> = objects.iter().map(|_| None).collect();
     for patch in &cluster.patches {
-        let mut was_used = false;
-        for (object, tree) in objects.iter().zip(&mut trees).filter(|(object, _)| matches_target(object, &patch.target))
-        {
-            was_used = true;
-            let unpatched = || parse_without_locations(&object.text).map(|node| (node.clone(), node));
-            let Some((before, current)) = tree.take().or_else(unpatched) else { continue };
-            let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
-            // Unless a patch names the Java agent's ConfigMap, it may change only the metadata of that ConfigMap.
-            if object.is_agent_config_map() && patch.target.name.is_none() {
-                *tree = Some((before, agent::with_metadata_of(current, report.value.as_ref())));
-                continue;
+        let mut has_target = false;
+        for (object, tree) in objects.iter().zip(&mut trees) {
+            if matches_target(object, &patch.target) {
+                has_target = true;
+                let current = tree.take().or_else(|| PatchedTree::parse(object));
+                *tree = current.map(|current| apply_to_object(patch, object, current, &mut diagnostics));
             }
-            diagnostics.extend(report.diagnostics);
-            *tree = Some((before, report.value.unwrap_or(current)));
         }
-        if !was_used {
+        if !has_target {
             diagnostics.extend(check_target_exists(cluster, patch, objects));
         }
     }
@@ -49,11 +56,13 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     let stale =
         cluster.processes().filter(|process| agent::uses_former_name(&process.workload.extra_volumes, &former_names));
     let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();
-    for (object, tree) in objects.iter_mut().zip(trees) {
+    for (object, mut tree) in objects.iter_mut().zip(trees) {
         let has_pod_volumes = || object.text.contains("\n      volumes:\n");
         let is_stale = stale_roles.contains(&object.component.role()) && has_pod_volumes();
-        let unpatched = || parse_without_locations(is_stale.then_some(&object.text)?).map(|node| (node.clone(), node));
-        let Some((before, mut after)) = tree.or_else(unpatched) else { continue };
+        if is_stale && tree.is_none() {
+            tree = PatchedTree::parse(object);
+        }
+        let Some(PatchedTree { before, mut after }) = tree else { continue };
         agent::restore_in_pod_spec(&before, &mut after);
         agent::update_config_map_names(&mut after, &former_names);
         diagnostics.extend(check_schema(&after));
@@ -64,13 +73,23 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     diagnostics
 }
 
+/// Applies one patch to the tree of `object`. If the patch fails, returns the tree unchanged.
+fn apply_to_object(patch: &Patch, object: &Rendered, tree: PatchedTree, diagnostics: &mut Diagnostics) -> PatchedTree {
+    let PatchedTree { before, after: current } = tree;
+    let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
+    // Unless a patch names the Java agent's ConfigMap, it may change only the metadata of that ConfigMap.
+    if object.is_agent_config_map() && patch.target.name.is_none() {
+        return PatchedTree { before, after: agent::with_metadata_of(current, report.value.as_ref()) };
+    }
+    diagnostics.extend(report.diagnostics);
+    PatchedTree { before, after: report.value.unwrap_or(current) }
+}
+
 pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {
-    let matches_field =
-        |expected: &Option<String>, actual: &str| expected.as_ref().is_none_or(|expected| expected == actual);
-    let is_component = target.component.as_ref().is_none_or(|value| object.component.matches(value));
-    matches_field(&target.kind, object.kind)
-        && target.name.as_ref().is_none_or(|name| object.is_named(name))
-        && is_component
+    let matches_kind = target.kind.as_deref().is_none_or(|kind| kind == object.kind);
+    let matches_name = target.name.as_ref().is_none_or(|name| object.is_named(name));
+    let matches_component = target.component.as_ref().is_none_or(|component| object.component.matches(component));
+    matches_kind && matches_name && matches_component
 }
 
 /// Parses a rendered object and drops its source locations. Diagnostics would mistake them for locations in the values.
@@ -121,9 +140,10 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
     }
     let Target { kind, name, component } = &patch.target;
     let fields = [("kind", kind), ("name", name), ("component", component)];
-    let given = fields.iter().filter_map(|(key, value)| Some(Message::from(format!("{key} `{}`", value.as_ref()?))));
-    let given = given.reduce(|all, next| msg!("{} and {}", all, next)).unwrap_or_default();
-    let message = msg!("the patch target matches nothing: no rendered object has {}", given);
+    let conditions =
+        fields.iter().filter_map(|(key, value)| value.as_ref().map(|value| Message::from(format!("{key} `{value}`"))));
+    let description = conditions.reduce(|all, next| msg!("{} and {}", all, next)).unwrap_or_default();
+    let message = msg!("the patch target matches nothing: no rendered object has {}", description);
     let field = format!("{}.target", patch.path);
     let help =
         did_you_mean(&patch.target, objects).unwrap_or_else(|| "list the objects with `rmq render -o name`".into());

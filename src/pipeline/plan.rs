@@ -46,9 +46,8 @@ enum ManifestSource {
 
 /// Converts both inputs to manifests, and assesses the change. Fails unless they share a RocketMQ workload.
 fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
-    let manifest_file =
-        |input: &Input| manifest_files(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
-    let (old_file, new_file) = (manifest_file(old)?, manifest_file(new)?);
+    let old_file = manifest_file(sources, old)?;
+    let new_file = manifest_file(sources, new)?;
     // When comparing values with manifests, default to the release name and namespace found in the manifests.
     let deployed = old_file.xor(new_file).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
     let release = RequestedRelease {
@@ -63,13 +62,20 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         ManifestSource::UserProvided(file) => (sources, file),
         ManifestSource::Rendered(file) => (&rendered, file),
     });
-    let [old, new] = Side::read_both(before, after)?;
-    if !old.has_servers() || !new.has_servers() || !old.shares_workload_with(&new) {
+    let [old_side, new_side] = Side::read_both(before, after)?;
+    let is_same_cluster = old_side.has_servers() && new_side.has_servers() && old_side.shares_workload_with(&new_side);
+    if !is_same_cluster {
         let message = "the old and new inputs do not describe the same RocketMQ cluster, so they cannot be compared";
         let help = "pass the manifests or values from before and after the change, with the same cluster name";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
-    Ok(plan::assess(&old.with_traffic(old_traffic), &new.with_traffic(new_traffic)))
+    Ok(plan::assess(&old_side.with_traffic(old_traffic), &new_side.with_traffic(new_traffic)))
+}
+
+/// Returns the file of `input` if it contains manifests, or `None` if the input is values.
+fn manifest_file(sources: &Sources, input: &Input) -> Result<Option<SourceId>, Diagnostics> {
+    let files = manifest_files(sources, std::slice::from_ref(input))?;
+    Ok(files.first().copied())
 }
 
 /// Converts an input to manifests. Values are rendered, and `RocketMQCluster` documents are post-rendered.
@@ -83,16 +89,20 @@ fn to_manifests(
     release: &RequestedRelease,
     rendered: &mut Sources,
 ) -> Result<(ManifestSource, Vec<Traffic>), Diagnostics> {
-    let documents = manifest_file.map(|file| super::cluster_documents(sources, file)).unwrap_or_default();
+    let cluster_inputs = manifest_file.map(|file| super::cluster_documents(sources, file)).unwrap_or_default();
     let (text, traffic): (String, _) = match manifest_file {
-        Some(file) if documents.is_empty() => {
+        Some(file) if cluster_inputs.is_empty() => {
             return Ok((ManifestSource::UserProvided(file), Vec::new()));
         }
         Some(file) => {
             let report = super::post_render(sources, file, &Config::default(), release);
-            let text = report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect();
-            let traffic = |input| Traffic::new(&super::cluster(sources, std::slice::from_ref(input), release).value?);
-            (text, documents.iter().filter_map(traffic).collect())
+            let post_rendered = report.value.ok_or(report.diagnostics)?;
+            let text = post_rendered.texts(sources.text(file)).collect();
+            let traffic_of = |cluster_input: &Input| {
+                let cluster = super::cluster(sources, std::slice::from_ref(cluster_input), release).value?;
+                Traffic::new(&cluster)
+            };
+            (text, cluster_inputs.iter().filter_map(traffic_of).collect())
         }
         None => {
             let report = super::render(sources, std::slice::from_ref(input), release, &[]);
@@ -117,25 +127,22 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
     for document in all_documents.iter().filter(|document| document.content().contains("StatefulSet")) {
         let Ok(node) = document.read() else { continue };
         for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == "StatefulSet") {
-            let name = object
-                .node
-                .at(&instance_label_path)
-                .and_then(Node::as_str)
-                .filter(|name| naming::broker_group(name, 0) == object.identity.name);
-            let release = RequestedRelease {
-                name: name.map(str::to_owned),
-                namespace: object.identity.namespace,
-                helm_namespace: None,
-            };
-            if name.is_some()
-                && matches_request(&requested.name, &release.name)
-                && matches_request(&requested.namespace, &release.namespace)
-            {
-                if name == Some(RequestedRelease::DEFAULT_NAME) {
-                    return Some(release);
-                }
-                first_match.get_or_insert(release);
+            let Some(name) = object.node.at(&instance_label_path).and_then(Node::as_str) else { continue };
+            let is_first_broker_group = naming::broker_group(name, 0) == object.identity.name;
+            if !is_first_broker_group {
+                continue;
             }
+            let namespace = object.identity.namespace;
+            let release = RequestedRelease { name: Some(name.to_owned()), namespace, helm_namespace: None };
+            let is_requested = matches_request(&requested.name, &release.name)
+                && matches_request(&requested.namespace, &release.namespace);
+            if !is_requested {
+                continue;
+            }
+            if name == RequestedRelease::DEFAULT_NAME {
+                return Some(release);
+            }
+            first_match.get_or_insert(release);
         }
     }
     first_match

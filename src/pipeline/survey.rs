@@ -72,8 +72,8 @@ fn affected_workloads(loaded: &LoadedInput<'_>, location: Location) -> Vec<Strin
         [only] => Some(only),
         several => several.iter().find(in_object),
     };
-    let path = object.map(|object| ObjectPath { document, path: object.path.clone() });
-    path.map(|path| related_workloads(&loaded.inventory, &path, offset)).unwrap_or_default()
+    let Some(object) = object else { return Vec::new() };
+    related_workloads(&loaded.inventory, &ObjectPath { document, path: object.path.clone() }, offset)
 }
 
 /// Returns the names of the workloads related to `object`.
@@ -86,11 +86,16 @@ fn related_workloads(inventory: &Inventory, object: &ObjectPath, offset: usize) 
         return inventory.workload(component).map(name).into_iter().collect();
     }
     if let Some((index, map)) = inventory.config_map_at(object) {
-        let in_file = |file: &ConfigText| file.text.location.is_some_and(|text| text.span.range().contains(&offset));
-        let file = map.entries.iter().position(in_file).map(|entry| FileId { map: index, entry });
-        let readers = file.into_iter().flat_map(|file| inventory.readers(file));
-        let readers: Vec<String> = readers.filter_map(|component| inventory.workload(component)).map(name).collect();
-        return if readers.is_empty() { inventory.mounting(&map.identity).map(name).collect() } else { readers };
+        let contains_offset =
+            |file: &ConfigText| file.text.location.is_some_and(|location| location.span.range().contains(&offset));
+        if let Some(entry) = map.entries.iter().position(contains_offset) {
+            let readers = inventory.readers(FileId { map: index, entry });
+            let names: Vec<String> = readers.filter_map(|component| inventory.workload(component)).map(name).collect();
+            if !names.is_empty() {
+                return names;
+            }
+        }
+        return inventory.mounting(&map.identity).map(name).collect();
     }
     let Some(service) = inventory.service_at(object) else { return Vec::new() };
     inventory.workloads.iter().filter(|workload| service.selects(workload)).map(name).collect()

@@ -129,31 +129,31 @@ fn load_worst_affected_cluster(
         Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
-    let assess_cluster = |setup: &Setup, failure| {
-        if is_zone_failure(setup) {
-            setup.assess_any_zone().map_err(unknown_outcome_error)
-        } else {
-            assess(setup, failure)
+    let rank = |report: &Report<Setup>| {
+        let Some(setup) = &report.value else { return ClusterRank::InvalidValues };
+        match failure {
+            Some(failure) if clusters.len() > 1 => rank_cluster(setup, failure, is_zone_failure(setup)),
+            // With a single cluster or no failure, there is nothing to compare.
+            _ => ClusterRank::Survives,
         }
-    };
-    let rank = |report: &Report<Setup>| match (&report.value, failure) {
-        (None, _) => ClusterRank::InvalidValues,
-        (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess_cluster(setup, failure), failure) {
-            (Err(_), _) => ClusterRank::CannotBeAssessed,
-            (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.is_known_name(name)) => {
-                let survives = assessment.outcome().is_survived();
-                if survives { ClusterRank::UnrelatedAndSurvives } else { ClusterRank::UnrelatedAndFails }
-            }
-            (Ok(assessment), _) if assessment.outcome().is_survived() => ClusterRank::Survives,
-            (Ok(_), _) => ClusterRank::Fails,
-        },
-        // With a single cluster or no failure, there is nothing to compare.
-        _ => ClusterRank::Survives,
     };
     let reports = clusters.iter().map(|(identity, input)| {
         for_values(std::slice::from_ref(input)).prepend(several_clusters_warning(&clusters, identity))
     });
     reports.min_by_key(rank).unwrap_or_else(|| Report::failed(Diagnostics::new()))
+}
+
+/// Ranks a cluster by the outcome of `failure`, or by that of losing any one zone if `is_zone_failure` is true.
+fn rank_cluster(setup: &Setup, failure: &Failure, is_zone_failure: bool) -> ClusterRank {
+    let assessed =
+        if is_zone_failure { setup.assess_any_zone().map_err(unknown_outcome_error) } else { assess(setup, failure) };
+    let Ok(assessment) = assessed else { return ClusterRank::CannotBeAssessed };
+    let survives = assessment.outcome().is_survived();
+    let is_unrelated = matches!(failure, Failure::Named(names) if !names.iter().any(|name| setup.is_known_name(name)));
+    if is_unrelated {
+        return if survives { ClusterRank::UnrelatedAndSurvives } else { ClusterRank::UnrelatedAndFails };
+    }
+    if survives { ClusterRank::Survives } else { ClusterRank::Fails }
 }
 
 /// Renders a cluster with its patches, and builds the `Setup` from the resulting manifests.
@@ -185,11 +185,12 @@ fn unknown_outcome_error(reason: Message) -> Diagnostics {
 /// which must be an existing Pod.
 fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
-    let workload =
-        name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
     let is_known_workload =
-        |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    let may_be_unlisted_node = model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_known_workload);
+        |workload: &str| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(prefix, _)| prefix == workload));
+    let looks_like_pod_name = name
+        .rsplit_once('-')
+        .is_some_and(|(workload, ordinal)| ordinal.parse::<u32>().is_ok() && is_known_workload(workload));
+    let may_be_unlisted_node = model.nodes.is_empty() && !name.is_empty() && !looks_like_pod_name;
     setup.is_known_name(name) || may_be_unlisted_node
 }
 

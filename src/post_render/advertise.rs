@@ -55,7 +55,8 @@ fn missing_keys(text: &str) -> Vec<&'static str> {
     BROKER_ADDRESS_KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()
 }
 
-/// Appends a `key=address` line for each key to the text of a config file.
+/// Appends a `key=address` line for each key to the text of a config file. If the text lacks a final newline, so does
+/// the result.
 fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
     let lines = properties::write(keys.iter().map(|key| (*key, address)));
     if text.is_empty() || text.ends_with('\n') {

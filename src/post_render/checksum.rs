@@ -47,16 +47,15 @@ fn add_checksum_annotation(context: &Context<'_>, object: &Object<'_>, steps: &m
         return;
     }
     let Checksum { hash, is_changed } = checksum(context, config_maps);
-    // Go up from the Pod spec to the Pod template.
-    let mut path = target.path.clone();
-    path.pop();
-    let annotations = path.key("metadata").key("annotations");
-    let existing = object.node.at(&annotations).and_then(|all| all.get(CHECKSUM_ANNOTATION));
-    let already_restarts_on_change = workload.is_reloaded || has_checksum_annotation(object.node, &annotations);
-    if existing.is_none() && !is_changed && already_restarts_on_change {
-        return;
+    // `target.path` leads to the Pod spec, whose parent is the Pod template.
+    let mut template_path = target.path.clone();
+    template_path.pop();
+    let annotations_path = template_path.key("metadata").key("annotations");
+    let has_rmq_checksum = object.node.at(&annotations_path).and_then(|all| all.get(CHECKSUM_ANNOTATION)).is_some();
+    let already_restarts_on_change = workload.is_reloaded || has_checksum_annotation(object.node, &annotations_path);
+    if has_rmq_checksum || is_changed || !already_restarts_on_change {
+        steps.set(annotations_path.key(CHECKSUM_ANNOTATION), hash, target.effect);
     }
-    steps.set(annotations.key(CHECKSUM_ANNOTATION), hash, target.effect);
 }
 
 /// The mounted keys of a `ConfigMap`; `None` for all keys.
@@ -80,19 +79,21 @@ pub struct Checksums {
 
 /// Returns the checksum of the mounted keys of these ConfigMaps, from the cache if possible.
 fn checksum(context: &Context<'_>, config_maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
-    let files: Vec<Rc<ConfigMapFiles>> =
+    let loaded_maps: Vec<Rc<ConfigMapFiles>> =
         config_maps.iter().map(|(map, _)| ConfigMapFiles::get_or_load(context, map)).collect();
-    let mounted: Vec<(ObjectPath, MountedKeySet)> =
+    let cache_key: Vec<(ObjectPath, MountedKeySet)> =
         config_maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
-    if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {
+    if let Some(cached) = context.checksums.hashes.borrow().get(&cache_key) {
         return cached.clone();
     }
-    let selected =
-        files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.files_for_keys(keys.as_ref())));
-    let selected: Vec<(&str, Vec<&ConfigMapFile>)> = selected.collect();
-    let is_changed = selected.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
-    let checksum = Checksum { hash: hash_files(&selected), is_changed };
-    context.checksums.hashes.borrow_mut().insert(mounted, checksum.clone());
+    let mounted_files: Vec<(&str, Vec<&ConfigMapFile>)> = loaded_maps
+        .iter()
+        .zip(&cache_key)
+        .map(|(map, (_, mounted_keys))| (map.name.as_str(), map.files_for_keys(mounted_keys.as_ref())))
+        .collect();
+    let is_changed = mounted_files.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
+    let checksum = Checksum { hash: hash_files(&mounted_files), is_changed };
+    context.checksums.hashes.borrow_mut().insert(cache_key, checksum.clone());
     checksum
 }
 
@@ -107,24 +108,24 @@ fn mounts(target: &TargetWorkload<'_>) -> Vec<Mount> {
 
 /// Maps the name of each `ConfigMap` that the Pods mount to its mounted keys.
 fn mounted_config_maps<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, MountedKeySet> {
-    let mut names: BTreeMap<&str, MountedKeySet> = BTreeMap::new();
+    let mut keys_by_name: BTreeMap<&str, MountedKeySet> = BTreeMap::new();
     for mount in mounts {
         for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
-            let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
-            match (keys.as_mut(), source.exposed_keys(mount)) {
+            let mounted_keys = keys_by_name.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
+            match (mounted_keys.as_mut(), source.exposed_keys(mount)) {
                 (Some(keys), Some(exposed)) => keys.extend(exposed.into_iter().map(str::to_owned)),
-                // If any mount exposes all keys, the whole ConfigMap counts as mounted.
-                _ => *keys = None,
+                // `None` stands for all keys. If any mount exposes all keys, the whole ConfigMap counts as mounted.
+                _ => *mounted_keys = None,
             }
         }
     }
-    names
+    keys_by_name
 }
 
 /// Returns true if the chart has its own checksum annotation, which already restarts the Pods.
 fn has_checksum_annotation(object: &Node, annotations: &FieldPath) -> bool {
-    let entries = object.at(annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-    entries.into_iter().any(|entry| entry.key.contains("checksum"))
+    let mut entries = object.at(annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
+    entries.any(|entry| entry.key.contains("checksum"))
 }
 
 /// The files of a `ConfigMap` after the previous passes.
@@ -168,16 +169,16 @@ impl ConfigMapFiles {
         let map_context = Context { document: map.place.document, ..*context };
         let plan = super::plan(&earlier_passes, &map_context, &object);
         let after = plan.changed().unwrap_or(&node);
-        let file = |field: &str, entry: &Entry| {
-            let text = entry.value.as_str().unwrap_or_default().to_owned();
-            let old = node.get(field).and_then(|field| field.get(&entry.key)).and_then(Node::as_str);
-            ConfigMapFile { key: entry.key.clone(), is_changed: old != Some(&text), text }
-        };
-        let files_of = |field: &'static str| {
-            let entries = after.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-            entries.map(move |entry| file(field, entry))
-        };
-        let mut files: Vec<ConfigMapFile> = ["data", "binaryData"].into_iter().flat_map(files_of).collect();
+        let mut files = Vec::new();
+        for field in ["data", "binaryData"] {
+            let Some(entries) = after.get(field).and_then(Node::as_mapping) else { continue };
+            for Entry { key, value, .. } in entries {
+                let text = value.as_str().unwrap_or_default();
+                let old_text = node.get(field).and_then(|old_entries| old_entries.get(key)).and_then(Node::as_str);
+                let is_changed = old_text != Some(text);
+                files.push(ConfigMapFile { key: key.clone(), is_changed, text: text.to_owned() });
+            }
+        }
         files.sort_by(|left, right| (&left.key, &left.text).cmp(&(&right.key, &right.text)));
         Self { name: map.identity.name.clone(), files }
     }
@@ -185,8 +186,8 @@ impl ConfigMapFiles {
     /// Returns the files with the given keys, or all files if `keys` is `None`.
     fn files_for_keys(&self, keys: Option<&BTreeSet<String>>) -> Vec<&ConfigMapFile> {
         let Some(keys) = keys else { return self.files.iter().collect() };
-        let file = |key: &String| self.files.get(self.files.binary_search_by(|file| file.key.cmp(key)).ok()?);
-        keys.iter().filter_map(file).collect()
+        let index_of = |key: &String| self.files.binary_search_by(|file| file.key.cmp(key)).ok();
+        keys.iter().filter_map(index_of).filter_map(|index| self.files.get(index)).collect()
     }
 }
 

@@ -148,6 +148,7 @@ struct CorrectedFile {
 impl CorrectedFile {
     /// Returns the corrections in line order, as `line N: reason, line M: reason`.
     fn describe_corrections(&self) -> Message {
+        // The corrections are stored from the last line to the first.
         let mut corrections = self.corrections.iter().rev();
         let first = corrections.next().map(|(line, reason)| msg!("line {}: {}", line, reason)).unwrap_or_default();
         corrections.fold(first, |all, (line, reason)| msg!("{}, line {}: {}", all, line, reason))
@@ -290,8 +291,12 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
 /// Returns true if `value` retains messages at least as long as the key's default does.
 /// The default is currently in effect, because whitespace made the configured value unparsable.
 fn keeps_retention(key: &Key, value: &str) -> bool {
-    let number = |text: &str| text.parse::<u64>().ok();
+    if matches!(key.kind, KeyType::String) {
+        return false;
+    }
     let DefaultValue::Value(default) = key.default else { return false };
-    let is_number = !matches!(key.kind, KeyType::String);
-    is_number && number(value).zip(number(default)).is_some_and(|(value, default)| value >= default)
+    match (value.parse::<u64>(), default.parse::<u64>()) {
+        (Ok(configured), Ok(default)) => configured >= default,
+        _ => false,
+    }
 }

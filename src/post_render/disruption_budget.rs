@@ -25,10 +25,10 @@ fn has_scale_subresource(kind: WorkloadKind) -> bool {
 
 /// Adds a PodDisruptionBudget for a name server, broker or controller workload that has none.
 fn add_pdb(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
-    else {
+    let Some(target) = TargetWorkload::new(context, object) else { return };
+    if !target.runs_any_role(&ANTI_AFFINITY_ROLES) {
         return;
-    };
+    }
     let workload = target.workload;
     let inventory = context.found;
     if inventory.has_budget(workload) {

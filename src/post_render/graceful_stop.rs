@@ -125,11 +125,9 @@ fn plan_command_change(
     if has_shutdown_hook(&container_spec) {
         return Ok(None);
     }
-    let programs = target
-        .components
-        .iter()
-        .filter(|other| other.container.as_ref().is_some_and(|its_container| its_container.path == container.path));
-    if programs.count() > 1 {
+    let is_in_this_container =
+        |other: &DiscoveredComponent| other.container.as_ref().is_some_and(|found| found.path == container.path);
+    if target.components.iter().filter(|other| is_in_this_container(other)).count() > 1 {
         return Err("the container runs several programs".into());
     }
     let start = StartCommand::from_container(&container_spec, str::to_owned);
@@ -138,20 +136,20 @@ fn plan_command_change(
     if program.call == LaunchMethod::Wrapped {
         return Err("a wrapper program starts the server".into());
     }
-    // `line` is the `sh -c` script, if the container is started through one.
-    match &start.line {
-        None if program.call == LaunchMethod::Java => Ok(None),
-        None => {
-            let java = java_command(container, container_spec, program)?;
-            let variables = Variables::from_container(&container_spec);
-            if !program.arguments.iter().all(|word| is_unchanged_by_shell(&variables.expanded(word))) {
-                return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
-            }
-            let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_quote(word)));
-            Ok(Some(CommandChange::Command(words.collect::<Vec<String>>().join(" "))))
-        }
-        Some(line) => plan_script_change(line, program, container, container_spec),
+    // `start.line` is the `sh -c` script, if the container is started through one.
+    if let Some(script) = &start.line {
+        return plan_script_change(script, program, container, container_spec);
     }
+    if program.call == LaunchMethod::Java {
+        return Ok(None);
+    }
+    let java = java_command(container, container_spec, program)?;
+    let variables = Variables::from_container(&container_spec);
+    if !program.arguments.iter().all(|word| is_unchanged_by_shell(&variables.expanded(word))) {
+        return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
+    }
+    let words = [java].into_iter().chain(program.arguments.iter().map(|word| shell_quote(word)));
+    Ok(Some(CommandChange::Command(words.collect::<Vec<String>>().join(" "))))
 }
 
 /// Returns the change that makes the `sh -c` script `exec` the JVM; `None` if the script already does.
@@ -175,21 +173,22 @@ fn plan_script_change(
     if line.has_background {
         return Err("the shell also runs a background process".into());
     }
+    if program.has_assignments {
+        return Err("variable assignments precede the command".into());
+    }
     let slice = |range: std::ops::Range<usize>| line.text.get(range).unwrap_or_default();
     let (before, after) = (slice(0..program.range.start), slice(program.range.end..line.text.len()));
-    let command = match program.call {
-        _ if program.has_assignments => return Err("variable assignments precede the command".into()),
-        LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
+    let command = if program.call == LaunchMethod::Java {
+        format!("exec {}", slice(program.range.clone()))
+    } else {
         // Replace the image's start script with the equivalent `java` command.
-        _ => {
-            let java = java_command(container, container_spec, program)?;
-            let arguments_start = program.behind;
-            let arguments = slice(arguments_start..program.range.end);
-            if !survives_word_splitting(arguments, container_spec) {
-                return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
-            }
-            java + arguments
+        let java = java_command(container, container_spec, program)?;
+        let arguments_start = program.behind;
+        let arguments = slice(arguments_start..program.range.end);
+        if !survives_word_splitting(arguments, container_spec) {
+            return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
         }
+        java + arguments
     };
     Ok(Some(CommandChange::ShellScript(line.field.clone(), format!("{before}{command}{after}"))))
 }
@@ -206,14 +205,22 @@ fn is_unchanged_by_shell(argument: &str) -> bool {
 /// Returns true if the start script would pass these shell arguments on unchanged.
 fn survives_word_splitting(arguments: &str, container_spec: view::Container<'_>) -> bool {
     let variables = Variables::from_container(&container_spec);
-    let arguments = variables.expanded(arguments);
-    let commands = shell::read(&arguments).commands;
-    let mut words = commands.iter().flat_map(|command| command.words.iter().zip(&command.places));
-    words.all(|(word, range)| {
-        // The outer shell has already split an unquoted word.
-        let is_quoted = arguments.get(range.clone()).is_some_and(|written| written.contains(['"', '\'', '\\']));
-        !is_quoted || is_unchanged_by_shell(&variables.in_shell(word).unwrap_or_else(|| word.clone()))
-    })
+    let expanded = variables.expanded(arguments);
+    for command in &shell::read(&expanded).commands {
+        for (word, word_range) in command.words.iter().zip(&command.places) {
+            let as_written = expanded.get(word_range.clone()).unwrap_or_default();
+            let is_quoted = as_written.contains(['"', '\'', '\\']);
+            // The outer shell has already split an unquoted word.
+            if !is_quoted {
+                continue;
+            }
+            let value = variables.in_shell(word).unwrap_or_else(|| word.clone());
+            if !is_unchanged_by_shell(&value) {
+                return false;
+            }
+        }
+    }
+    true
 }
 
 /// Returns a command that runs `java` as the official start scripts do. It ends with the main class.
@@ -224,8 +231,8 @@ fn java_command(
     program: &Program,
 ) -> Result<String, Message> {
     let image = container.image.as_deref().filter(|image| image.is_official());
-    let version = image.ok_or("a script in an unofficial image starts the server")?.version();
-    let version = version.ok_or("the image tag contains no version")?;
+    let image = image.ok_or("a script in an unofficial image starts the server")?;
+    let version = image.version().ok_or("the image tag contains no version")?;
     if program.is_broker_with_proxy() {
         return Err("the broker and the proxy share one process".into());
     }

@@ -28,27 +28,33 @@ fn rewrite_pod_images(context: &Context<'_>, object: &Object<'_>, steps: &mut St
     let Some((path, spec)) = PodSpec::find(object.node) else { return };
     let kind = WorkloadKind::from_name(&object.identity.kind);
     let effect = image_change_effect(kind);
-    for (path, image) in image_references(&path, spec) {
+    for (image_path, image) in image_references(&path, spec) {
         match rewrite_image(context.config, image) {
-            Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
+            Ok(rewritten) if rewritten != image => steps.set(image_path, rewritten, effect),
             Ok(_) => {}
-            Err(reason) => steps.skip(msg!("`{}` remains `{}`: {}", path, write::scalar(image), reason)),
+            Err(reason) => steps.skip(msg!("`{}` remains `{}`: {}", image_path, write::scalar(image), reason)),
         }
     }
     // On an existing Pod, only the images are mutable.
-    let effect = if kind == Some(WorkloadKind::Pod) { Effect::Immutable } else { effect };
-    add_pull_secrets(context.config, &path, spec, effect, steps);
+    let pull_secrets_effect = if kind == Some(WorkloadKind::Pod) { Effect::Immutable } else { effect };
+    add_pull_secrets(context.config, &path, spec, pull_secrets_effect, steps);
 }
 
 /// Returns the image references of all containers and image volumes, each with its path.
 fn image_references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a str)> {
-    let containers = spec.containers_with_paths(path).into_iter();
-    let containers = containers.filter_map(|(path, container)| Some((path.key("image"), container.image()?)));
-    let volumes = spec.volumes().iter().enumerate().filter_map(|(index, volume)| {
-        let reference = volume.get("image")?.get("reference")?.as_str()?;
-        Some((path.clone().key("volumes").index(index).key("image").key("reference"), reference))
-    });
-    containers.chain(volumes).collect()
+    let mut references = Vec::new();
+    for (container_path, container) in spec.containers_with_paths(path) {
+        if let Some(image) = container.image() {
+            references.push((container_path.key("image"), image));
+        }
+    }
+    for (index, volume) in spec.volumes().iter().enumerate() {
+        let field = volume.get("image").and_then(|image| image.get("reference"));
+        if let Some(reference) = field.and_then(Node::as_str) {
+            references.push((path.clone().key("volumes").index(index).key("image").key("reference"), reference));
+        }
+    }
+    references
 }
 
 /// Returns the effect of a new image. A Job's template is immutable, and a `ReplicaSet` does not replace running Pods.
@@ -70,7 +76,8 @@ fn rewrite_image(config: &Config, image: &str) -> Result<String, &'static str> {
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
     let mirrored_name = mirrored(registry, name);
-    let configured = config.images.digest(name).or_else(|| config.images.digest(strip_registry(registry, name)?));
+    let digest_without_mirror = || strip_registry(registry, name).and_then(|original| config.images.digest(original));
+    let configured = config.images.digest(name).or_else(digest_without_mirror);
     match (configured, pinned) {
         (Some(configured), Some(pinned)) if configured != pinned => {
             Err("the image is pinned to a digest that differs from the configured one")

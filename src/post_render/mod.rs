@@ -88,8 +88,10 @@ impl<'a> Context<'a> {
             let data_loss_risk = &self.found.workload(component)?.loss;
             return data_loss_risk.clone();
         }
-        self.mounting_workloads(object)
-            .find_map(|workload| Some(msg!("{} mounts it, and {}", workload.identity, workload.loss.as_ref()?)))
+        self.mounting_workloads(object).find_map(|workload| {
+            let data_loss_risk = workload.loss.as_ref()?;
+            Some(msg!("{} mounts it, and {}", workload.identity, data_loss_risk))
+        })
     }
 
     /// Returns the workloads whose Pods mount an object.
@@ -136,10 +138,14 @@ pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> ObjectPlan {
     let mut plan = ObjectPlan::default();
     let is_from_rmq = is_rendered_by_rmq(object.node);
-    for pass in passes.iter().filter(|pass| !(is_from_rmq && pass.extent.is_hardening())) {
+    for pass in passes {
+        let is_hardening = pass.extent.is_hardening();
+        if is_hardening && is_from_rmq {
+            continue;
+        }
         plan.run(pass.name, object, |object, steps| {
             (pass.run)(context, object, steps);
-            if pass.extent.is_hardening() {
+            if is_hardening {
                 steps.mark_restart_if(|| context.is_watched_by_reloader(object));
                 steps.skip_risky_restart(object.node, || context.restart_risk(object));
                 strategy::prevent_concurrent_store_use(context, object, steps);

@@ -23,19 +23,19 @@ pub(super) fn find_anti_affinity_conflict(
     let workload = target.workload;
     let is_large_group = inventory.large_group(workload).is_some();
     let group = if is_large_group { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
+    let definite_conflict =
+        shared_node_conflict(inventory, &group).or_else(|| node_count_conflict(inventory, workload));
+    if definite_conflict.is_some() || is_pass_requested {
+        return definite_conflict;
+    }
+    let mut possible_conflict = shared_pvc_conflict(&group).or_else(|| pod_affinity_conflict(target));
     // The workloads of a very large broker group are not compared, so every pinned Pod is a possible conflict.
-    let large_group_conflict = || {
-        let node = pinned_nodes(inventory, workload).next().filter(|_| is_large_group)?;
-        Some(msg!("its Pod is pinned to node `{}`, which other replicas in its group may also use", node))
-    };
-    let possible_conflict = || {
-        let reason =
-            shared_pvc_conflict(&group).or_else(|| pod_affinity_conflict(target)).or_else(large_group_conflict)?;
-        Some(msg!("{}; list `placement` under `passes` to add anti-affinity anyway", reason))
-    };
-    shared_node_conflict(inventory, &group)
-        .or_else(|| node_count_conflict(inventory, workload))
-        .or_else(|| if is_pass_requested { None } else { possible_conflict() })
+    if is_large_group && possible_conflict.is_none() {
+        possible_conflict = pinned_nodes(inventory, workload)
+            .next()
+            .map(|node| msg!("its Pod is pinned to node `{}`, which other replicas in its group may also use", node));
+    }
+    possible_conflict.map(|reason| msg!("{}; list `placement` under `passes` to add anti-affinity anyway", reason))
 }
 
 /// Returns the node of each Pod that is pinned by its spec or by a local `PersistentVolume`.
@@ -46,29 +46,31 @@ fn pinned_nodes<'a>(inventory: &'a Inventory, workload: &'a Workload) -> impl It
 /// Returns a skip reason if two Pods of the group are pinned to the same node.
 fn shared_node_conflict(inventory: &Inventory, group: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
-    let node = group.iter().flat_map(|workload| pinned_nodes(inventory, workload)).find(|node| !seen.insert(*node))?;
+    let mut nodes = group.iter().flat_map(|workload| pinned_nodes(inventory, workload));
+    let repeated_node = nodes.find(|node| !seen.insert(*node))?;
     Some(msg!(
         "several Pods of its group are pinned to node `{}`, so required anti-affinity would leave one Pending",
-        node
+        repeated_node
     ))
 }
 
 /// Returns a skip reason if several Pods of the group share a PVC. A `ReadWriteOnce` volume binds them to one node.
 fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
-    let mut seen = BTreeSet::new();
-    let pvc = group.iter().find_map(|workload| {
-        let pvcs = workload
-            .volumes
-            .iter()
-            .filter_map(|volume| match &volume.source {
-                VolumeSource::Claim(name) => name.as_deref(),
-                _ => None,
-            })
-            .collect_set();
-        // A PVC is shared if this workload has several Pods, or if an earlier workload also uses it.
-        pvcs.into_iter().find(|pvc| workload.count() > 1 || !seen.insert(*pvc))
-    })?;
-    Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc))
+    let mut earlier_pvcs = BTreeSet::new();
+    for workload in group {
+        let pvcs = workload.volumes.iter().filter_map(|volume| match &volume.source {
+            VolumeSource::Claim(name) => name.as_deref(),
+            _ => None,
+        });
+        let has_several_pods = workload.count() > 1;
+        for pvc in pvcs.collect_set() {
+            let is_used_by_earlier_workload = !earlier_pvcs.insert(pvc);
+            if has_several_pods || is_used_by_earlier_workload {
+                return Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc));
+            }
+        }
+    }
+    None
 }
 
 /// Returns a skip reason if the node affinity allows fewer nodes than the workload has Pods.
@@ -84,8 +86,8 @@ fn node_count_conflict(inventory: &Inventory, workload: &Workload) -> Option<Mes
 
 /// Returns a skip reason if required Pod affinity can bind the Pods to one node.
 fn pod_affinity_conflict(target: &TargetWorkload<'_>) -> Option<Message> {
-    let terms =
-        target.spec.at(&FieldPath::from(["affinity", "podAffinity", REQUIRED_AFFINITY_FIELD]))?.as_sequence()?;
+    let path = FieldPath::from(["affinity", "podAffinity", REQUIRED_AFFINITY_FIELD]);
+    let terms = target.spec.at(&path).and_then(Node::as_sequence)?;
     let is_by_node = |term: &Node| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME_LABEL);
     terms.iter().any(is_by_node).then(|| msg!("its required Pod affinity can bind its Pods to one node"))
 }

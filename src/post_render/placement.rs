@@ -25,33 +25,34 @@ pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broke
 /// Adds the required anti-affinity terms that a name server, broker or controller workload lacks.
 /// Ignores a `DaemonSet`, which already runs one Pod per node.
 fn add_anti_affinity(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
-    else {
+    let Some(target) = TargetWorkload::new(context, object) else { return };
+    if !target.runs_any_role(&ANTI_AFFINITY_ROLES) {
         return;
-    };
+    }
     if target.workload.kind() == Some(WorkloadKind::DaemonSet) {
         return;
     }
-    match missing_selectors(context, &target) {
-        Ok(missing) if missing.is_empty() => {}
-        Ok(_) if keeps_chart_placement(context, target.workload) => steps.skip(HAS_PDB_SKIP_REASON),
-        Ok(missing) => {
-            if let Some(reason) =
-                pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context))
-            {
-                return steps.skip(reason);
-            }
-            if let Err(reason) = avoid_surge(object, target.workload, steps) {
-                return steps.skip(reason);
-            }
-            let field = ["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"];
-            let terms_path = field.iter().fold(target.path.clone(), |path, name| path.key(*name));
-            let existing = required_anti_affinity(Some(&target.spec)).len();
-            for (offset, selector) in missing.into_iter().enumerate() {
-                steps.set(terms_path.clone().index(existing + offset), anti_affinity_term(selector), target.effect);
-            }
-        }
-        Err(reason) => steps.skip(reason),
+    let missing = match missing_selectors(context, &target) {
+        Ok(missing) => missing,
+        Err(reason) => return steps.skip(reason),
+    };
+    if missing.is_empty() {
+        return;
+    }
+    if keeps_chart_placement(context, target.workload) {
+        return steps.skip(HAS_PDB_SKIP_REASON);
+    }
+    if let Some(reason) = pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context)) {
+        return steps.skip(reason);
+    }
+    if let Err(reason) = avoid_surge(object, target.workload, steps) {
+        return steps.skip(reason);
+    }
+    let anti_affinity_path = target.path.clone().key("affinity").key("podAntiAffinity");
+    let terms_path = anti_affinity_path.key("requiredDuringSchedulingIgnoredDuringExecution");
+    let existing_terms = required_anti_affinity(Some(&target.spec)).len();
+    for (offset, selector) in missing.into_iter().enumerate() {
+        steps.set(terms_path.clone().index(existing_terms + offset), anti_affinity_term(selector), target.effect);
     }
 }
 

@@ -191,12 +191,11 @@ impl ObjectPlan {
         if !is_same {
             let display =
                 |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()).into());
-            let (before, after) = (display(before.as_ref()), display(after.as_ref()));
             self.planned.push(PlannedChange {
                 pass,
                 path: path.to_string().into(),
-                before,
-                after,
+                before: display(before.as_ref()),
+                after: display(after.as_ref()),
                 why: reason,
                 effect,
             });
@@ -209,8 +208,10 @@ impl ObjectPlan {
     /// change.
     fn replay(&self, original: &Node) -> Option<Node> {
         let mut node = original.clone();
-        let applied = self.changes.iter().try_for_each(|change| change.apply(&mut node));
-        applied.ok().map(|()| node)
+        for change in &self.changes {
+            change.apply(&mut node).ok()?;
+        }
+        Some(node)
     }
 
     /// Returns true if nothing was changed, added or skipped.
@@ -252,8 +253,9 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -
     // Commands and environment variables can hold secrets. Mask everything except the tokens that the pass added.
     let is_free_text = path_keys().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle"));
     if is_free_text && let Some(original) = original {
-        let original = write::flow(original);
-        let public_words = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
+        let original_text = write::flow(original);
+        let is_added_by_pass = |word: &str| !original_text.contains(word) && !word.contains(MASK);
+        let public_words = word_texts(&text).filter(|word| is_added_by_pass(word)).collect();
         text = FreeTextMasker { public_words, is_public_config_key: |_| false }.mask_text(&text);
     }
     match text.char_indices().nth(MAX_VALUE_CHARS) {

@@ -50,8 +50,12 @@ fn correct_service(inventory: &Inventory, service: &Service, object: &Object<'_>
     let Some(broker) = inventory.broker_selected_by(service) else { return };
     let Some(workload) = inventory.workload(broker) else { return };
     let external = ExternalService { inventory, service, broker, workload };
-    let internal_ports: Vec<(usize, Listener)> =
-        service.ports.iter().filter_map(|port| Some((port.index, external.correct_port(port, steps)?))).collect();
+    let mut internal_ports = Vec::new();
+    for port in &service.ports {
+        if let Some(internal_listener) = external.correct_port(port, steps) {
+            internal_ports.push((port.index, internal_listener));
+        }
+    }
     remove_service_ports(service, object, internal_ports, steps);
 }
 
@@ -59,23 +63,26 @@ impl ExternalService<'_> {
     /// Corrects one Service port. For a client port, sets `nodePort` to the port that the broker advertises.
     /// For a replication or Raft port that the caller should remove, returns the port's listener.
     fn correct_port(&self, port: &ServicePort, steps: &mut Steps) -> Option<Listener> {
-        let number = self.target_port(port)?;
+        let target_port = self.target_port(port)?;
         let label = port.name.as_ref().map_or_else(|| port.port.to_string(), |name| format!("{} ({name})", port.port));
-        match self.listener_on_port(number) {
+        // On the host network, the broker advertises its node's address and listens there itself.
+        let is_on_host_network = self.workload.is_on_host_network;
+        match self.listener_on_port(target_port) {
             Ok(Some(listener)) if listener.is_internal() => match self.check_port_removable(listener) {
                 Ok(()) => return Some(listener),
                 Err(reason) => steps.skip(msg!("port {} remains exposed: {}", label, reason)),
             },
-            // On the host network, the broker advertises its node's address and listens there itself.
-            Ok(Some(Listener::Main | Listener::Vip)) | Err(_) if self.workload.is_on_host_network => {}
-            Ok(Some(Listener::Main | Listener::Vip)) => self.align_node_port(port, number, &label, steps),
-            Err(reason) if number == DLEDGER || has_internal_port_name(port) => {
-                steps.skip(msg!("port {} may be internal to the broker group, but {}", label, reason));
+            Ok(Some(Listener::Main | Listener::Vip)) if !is_on_host_network => {
+                self.align_node_port(port, target_port, &label, steps);
             }
-            Err(reason) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
-                steps.skip(msg!("port {} may differ from the advertised port: {}", label, reason));
+            // The port's listener is unknown, so report the port only if it looks wrong.
+            Err(reason) if !is_on_host_network => {
+                if target_port == DLEDGER || has_internal_port_name(port) {
+                    steps.skip(msg!("port {} may be internal to the broker group, but {}", label, reason));
+                } else if port.node_port.as_ref().is_some_and(|node_port| node_port.value != target_port) {
+                    steps.skip(msg!("port {} may differ from the advertised port: {}", label, reason));
+                }
             }
-            // Nothing suggests that any other port is internal or differs from the advertised port.
             Ok(_) | Err(_) => {}
         }
         None
@@ -91,14 +98,16 @@ impl ExternalService<'_> {
     /// Returns the broker listener that uses `container_port`. Returns `None` unless all selected Pods agree on it.
     /// Fails if the broker's ports are unknown.
     fn listener_on_port(&self, container_port: u16) -> Result<Option<Listener>, Message> {
-        let pods =
-            self.service.ordinal(self.workload).map_or_else(|| pod_ordinals(self.workload), |ordinal| vec![ordinal]);
-        let listen_ports: Option<Vec<ListenPorts>> =
-            pods.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
-        let listen_ports = listen_ports.ok_or_else(|| self.broker.why_ports_are_unknown())?;
+        let ordinals = match self.service.ordinal(self.workload) {
+            Some(only_selected) => vec![only_selected],
+            None => pod_ordinals(self.workload),
+        };
+        let known_ports: Option<Vec<ListenPorts>> =
+            ordinals.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
+        let ports_per_pod = known_ports.ok_or_else(|| self.broker.why_ports_are_unknown())?;
         let listener_of =
             |pod: &ListenPorts| pod.iter().find(|(_, port)| *port == container_port).map(|(listener, _)| *listener);
-        let mut listeners = listen_ports.iter().map(listener_of);
+        let mut listeners = ports_per_pod.iter().map(listener_of);
         let first = listeners.next().flatten();
         let all_pods_agree = listeners.all(|other| other == first);
         Ok(if all_pods_agree { first } else { None })
@@ -115,8 +124,9 @@ impl ExternalService<'_> {
             let address = if listener == Listener::Raft { without_id } else { peer };
             address.split(':').next().unwrap_or_default().trim().to_owned()
         };
+        let names_this_service = |peers: &str| peers.split(';').any(|peer| self.is_service_host(&host(peer)));
         let mut values = files.iter().filter_map(|file| self.inventory.setting(*file, key));
-        if values.any(|value| value.split(';').any(|peer| self.is_service_host(&host(peer)))) {
+        if values.any(|value| names_this_service(&value)) {
             return Err(msg!(
                 "`{}` refers to this Service, so replicas connect through it; switch them to a headless Service, then \
                  remove the {}",
@@ -144,12 +154,15 @@ impl ExternalService<'_> {
     /// Sets `nodePort` to the broker's listen port, because a broker can advertise only the port that it listens on.
     fn align_node_port(&self, port: &ServicePort, container_port: u16, port_label: &str, steps: &mut Steps) {
         let Self { inventory, service, broker, workload } = self;
-        if service.kind.as_str() != "NodePort"
-            || port.node_port.as_ref().is_some_and(|node_port| node_port.value == container_port)
-        {
+        if service.kind.as_str() != "NodePort" {
             return;
         }
-        if service.ordinal(workload).is_none() && workload.count() > 1 {
+        let is_aligned = port.node_port.as_ref().is_some_and(|node_port| node_port.value == container_port);
+        if is_aligned {
+            return;
+        }
+        let selects_several_brokers = service.ordinal(workload).is_none() && workload.count() > 1;
+        if selects_several_brokers {
             let reason = "several brokers share one node port; create a Service for each";
             return steps.skip(msg!("port {} is unchanged: {}", port_label, reason));
         }
@@ -223,11 +236,12 @@ fn remove_stale_container_ports(
     let containers = target.containers(object);
     for (component, container, node) in &containers {
         let is_shared = containers.iter().filter(|(_, other, _)| other.path == container.path).count() > 1;
-        let listen_ports =
-            pod_ordinals(target.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
-        let Some(listen_ports) = listen_ports.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else {
+        if is_shared {
             continue;
-        };
+        }
+        let ports_per_pod =
+            pod_ordinals(target.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
+        let Some(listen_ports) = ports_per_pod.collect::<Option<Vec<ListenPorts>>>() else { continue };
         let stale_ports = ports_without_listener(*node, &listen_ports);
         match port_opening_option(node) {
             Some(option) if !stale_ports.is_empty() => {
@@ -245,15 +259,19 @@ fn remove_stale_container_ports(
 /// A declared port: its index, name and number.
 type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 
-/// Returns the container's declared ports that no Pod listens on, in reverse order.
+/// Returns the container's declared ports that no Pod listens on. They are in reverse order, so that removing one
+/// does not shift the indexes of the rest.
 fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
-    let ports = container.ports();
-    let port = |(index, port): (usize, &'a Node)| {
-        let Value::Int(number) = port.get("containerPort")?.value else { return None };
-        Some((index, port.get("name").and_then(Node::as_str), u16::try_from(number).ok()?))
-    };
-    let is_open = |number: u16| listen_ports.iter().flatten().any(|(_, port)| *port == number);
-    ports.iter().enumerate().rev().filter_map(port).filter(|(_, _, number)| !is_open(*number)).collect()
+    let has_listener = |number: u16| listen_ports.iter().flatten().any(|(_, port)| *port == number);
+    let mut stale_ports = Vec::new();
+    for (index, port) in container.ports().iter().enumerate().rev() {
+        let Some(Value::Int(declared)) = port.get("containerPort").map(|node| &node.value) else { continue };
+        let Ok(number) = u16::try_from(*declared) else { continue };
+        if !has_listener(number) {
+            stale_ports.push((index, port.get("name").and_then(Node::as_str), number));
+        }
+    }
+    stale_ports
 }
 
 /// Removes `stale_ports` from the container. A port is kept if a Service, probe or hook refers to it by name.

@@ -37,10 +37,10 @@ fn harden_containers(context: &Context<'_>, object: &Object<'_>, steps: &mut Ste
         target_container.set_seccomp_profile(steps);
         match target_container.user() {
             Ok(user) => {
-                runs_as_image_user |= user == ContainerUser::ImageDefault || user == ContainerUser::ExplicitImageUid;
                 target_container.set_user(user, steps);
                 target_container.drop_privileges(steps);
-                if user != ContainerUser::Other {
+                if matches!(user, ContainerUser::ImageDefault | ContainerUser::ExplicitImageUid) {
+                    runs_as_image_user = true;
                     target_container.set_read_only_root(context.found, component, steps);
                 }
             }
@@ -94,9 +94,10 @@ impl TargetContainer<'_> {
             Some(Value::Int(IMAGE_UID)) => Ok(ContainerUser::ExplicitImageUid),
             Some(Value::Int(0)) => {
                 let why = "it runs as root, and another user could not open the files that root wrote";
-                Err(self
-                    .persistent_mount_path()
-                    .map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
+                match self.persistent_mount_path() {
+                    Some(path) => Err(msg!("{}: {}", Message::from(why), path)),
+                    None => Err(why.into()),
+                }
             }
             Some(_) => Ok(ContainerUser::Other),
             None => match self.container.image.as_deref() {
@@ -126,23 +127,22 @@ impl TargetContainer<'_> {
         }
     }
 
+    /// Disables privilege escalation, unless the container sets that field. Drops all capabilities, unless the
+    /// container adds some.
     fn drop_privileges(&self, steps: &mut Steps) {
         if self.container_spec.security_context("allowPrivilegeEscalation").is_none() {
             self.set_security_field(&["allowPrivilegeEscalation"], false, steps);
         }
-        let capabilities = |field: &str| {
-            let list = self
-                .container_spec
-                .security_context("capabilities")
-                .and_then(|all| all.get(field))
-                .and_then(Node::as_sequence);
-            list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
+        let capabilities = self.container_spec.security_context("capabilities");
+        let names_in = |field: &str| {
+            let items = capabilities.and_then(|lists| lists.get(field)).and_then(Node::as_sequence);
+            items.unwrap_or_default().iter().filter_map(Node::as_str)
         };
-        if !capabilities("add").is_empty() {
+        if names_in("add").next().is_some() {
             return steps
                 .skip(msg!("container {} keeps its capabilities: it sets `capabilities.add`", self.container.name));
         }
-        if !capabilities("drop").contains(&"ALL".to_owned()) {
+        if !names_in("drop").any(|name| name.eq_ignore_ascii_case("ALL")) {
             self.set_security_field(&["capabilities", "drop"], list(["ALL".into()]), steps);
         }
     }
@@ -187,7 +187,8 @@ impl TargetContainer<'_> {
             text.contains("user.home") || text.contains("logback")
         };
         let entries = self.container_spec.env();
-        if entries.iter().any(moves_logs) || self.container.image.as_deref().and_then(Image::version).is_none() {
+        let has_unknown_version = self.container.image.as_deref().and_then(Image::version).is_none();
+        if entries.iter().any(moves_logs) || has_unknown_version {
             return Some("its log directory is unknown".into());
         }
         let missing = directories.into_iter().find(|directory| !self.is_writable(directory));
@@ -227,17 +228,16 @@ fn set_fs_group(target: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut St
     }
     let rocketmq_containers: Vec<&Node> =
         target.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
-    let all = target.spec.containers_with_paths(&target.path);
-    let other_containers = all
-        .iter()
-        .map(|(_, node)| *node)
-        .filter(|node| !rocketmq_containers.iter().any(|container| std::ptr::eq(*container, node.node())));
-    let mounts_pvc = |node: view::Container<'_>| {
-        let mounts = node.volume_mounts();
-        let names = mounts.iter().filter_map(|mount| mount.get("name").and_then(Node::as_str));
-        names.into_iter().any(|name| pvc_volumes.contains(&name))
+    let runs_rocketmq = |container: view::Container<'_>| {
+        rocketmq_containers.iter().any(|rocketmq| std::ptr::eq(*rocketmq, container.node()))
     };
-    if other_containers.into_iter().any(mounts_pvc) {
+    let mounts_pvc = |container: view::Container<'_>| {
+        let mounts = container.volume_mounts();
+        let mut names = mounts.iter().filter_map(|mount| mount.get("name").and_then(Node::as_str));
+        names.any(|name| pvc_volumes.contains(&name))
+    };
+    let containers = target.spec.containers_with_paths(&target.path);
+    if containers.iter().any(|(_, container)| !runs_rocketmq(*container) && mounts_pvc(*container)) {
         return steps.skip("fsGroup is not set: another container mounts one of the PVCs");
     }
     let path = target.path.clone().key("securityContext");

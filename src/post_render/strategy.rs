@@ -25,8 +25,10 @@ impl FirstRolloutStep {
     pub(super) fn from_workload(object: &Object<'_>, workload: &Workload) -> Self {
         let strategy = object.node.at(&FieldPath::from(["spec", "strategy"]));
         let field = |name: &str| strategy.and_then(|strategy| strategy.get(name));
-        if workload.kind() != Some(WorkloadKind::Deployment) || field("type").and_then(Node::as_str) == Some("Recreate")
-        {
+        let is_deployment = workload.kind() == Some(WorkloadKind::Deployment);
+        let uses_recreate = field("type").and_then(Node::as_str) == Some("Recreate");
+        let can_surge = is_deployment && !uses_recreate;
+        if !can_surge {
             return Self::StopOldPod;
         }
         match field("rollingUpdate").filter(|rolling_update| rolling_update.value != Value::Null) {
@@ -63,11 +65,11 @@ pub(super) fn disable_surge(steps: &mut Steps, reason: &str) {
 /// If the manifest explicitly starts the new Pod first, the pass's changes are skipped instead.
 pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let inventory = context.found;
-    let stateful = context.components(object).find(|component| inventory.needs_persistent_store(component));
-    let workload =
-        stateful.and_then(|component| inventory.workload(component)).filter(|workload| workload.count() == 1);
-    let Some(workload) = workload else { return };
-    if !steps.restarts_pods(object.node) {
+    let mut components = context.components(object);
+    let Some(store_owner) = components.find(|component| inventory.needs_persistent_store(component)) else { return };
+    let Some(workload) = inventory.workload(store_owner) else { return };
+    let restarts_only_pod = workload.count() == 1 && steps.restarts_pods(object.node);
+    if !restarts_only_pod {
         return;
     }
     match FirstRolloutStep::from_workload(object, workload) {

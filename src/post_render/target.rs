@@ -36,11 +36,12 @@ impl<'a> TargetWorkload<'a> {
         &self,
         object: &'o Object<'_>,
     ) -> Vec<(&'a DiscoveredComponent, &'a Container, view::Container<'o>)> {
-        let container = |component: &&'a DiscoveredComponent| {
-            let container = component.container.as_ref()?;
-            Some((*component, container, view::Container::new(object.node.at(&container.path)?)))
+        let with_containers = |component: &&'a DiscoveredComponent| {
+            let discovered = component.container.as_ref()?;
+            let current = object.node.at(&discovered.path)?;
+            Some((*component, discovered, view::Container::new(current)))
         };
-        self.components.iter().filter_map(container).collect()
+        self.components.iter().filter_map(with_containers).collect()
     }
 
     /// Returns true if the workload's Pods run one of these roles.
@@ -51,10 +52,11 @@ impl<'a> TargetWorkload<'a> {
 
 /// Returns the effect of changing the Pod template.
 fn template_change_effect(object: &Object<'_>) -> Effect {
-    let strategy = object.node.get("spec").and_then(|spec| spec.get("updateStrategy"));
-    let is_recreate =
-        object.node.at(&FieldPath::from(["spec", "strategy", "type"])).and_then(Node::as_str) == Some("Recreate");
-    let is_on_delete = strategy.and_then(|strategy| strategy.get("type")).and_then(Node::as_str) == Some("OnDelete");
+    let strategy_type =
+        |field: &str| object.node.at(&FieldPath::from(["spec", field, "type"])).and_then(Node::as_str);
+    // A Deployment has `strategy`. A StatefulSet or a `DaemonSet` has `updateStrategy`.
+    let is_recreate = strategy_type("strategy") == Some("Recreate");
+    let is_on_delete = strategy_type("updateStrategy") == Some("OnDelete");
     match WorkloadKind::from_name(&object.identity.kind) {
         Some(WorkloadKind::Pod) => Effect::Immutable,
         Some(WorkloadKind::PodTemplate | WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController) => {

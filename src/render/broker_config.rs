@@ -106,7 +106,10 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
 /// Returns a shorter `timerRollWindowSlot` if timer messages would otherwise expire before they are due.
 fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
     let timer = TimerConfig::new(|key| cluster.brokers.config_number(key));
-    timer.safe_roll_window_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_within_retention())
+    if !cluster.version.is_v5() || timer.rolls_within_retention() {
+        return None;
+    }
+    timer.safe_roll_window_slots()
 }
 
 /// Makes a broker retry writing a due timer (delayed) message until it succeeds.

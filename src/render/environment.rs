@@ -119,15 +119,16 @@ fn included_templates(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Writes a scalar so that every YAML parser reads the same value. Rejects anything but strings and numbers.
+/// A value that a filter marked as safe is written verbatim. In an XML template, strings get XML escapes instead.
 fn write_escaped_scalar(output: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     if value.is_safe() {
         return output.write_str(value.as_str().unwrap_or_default()).map_err(Error::from);
     }
-    match (value.as_str(), value.is_number()) {
-        (Some(text), _) if state.name().ends_with(".xml.j2") => output.write_str(&escape_xml(text))?,
-        (Some(text), _) => output.write_str(&yaml::write::scalar(text))?,
-        (None, true) => output.write_fmt(format_args!("{value}"))?,
-        (None, false) => return Err(Error::new(ErrorKind::BadEscape, format!("a {} is not a scalar", value.kind()))),
+    match value.as_str() {
+        Some(text) if state.name().ends_with(".xml.j2") => output.write_str(&escape_xml(text))?,
+        Some(text) => output.write_str(&yaml::write::scalar(text))?,
+        None if value.is_number() => output.write_fmt(format_args!("{value}"))?,
+        None => return Err(Error::new(ErrorKind::BadEscape, format!("a {} is not a scalar", value.kind()))),
     }
     Ok(())
 }

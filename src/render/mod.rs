@@ -120,7 +120,7 @@ impl Rendered {
 
     /// Returns the name that earlier `rmq` versions gave this ConfigMap, if it differs.
     pub(crate) fn former_name(&self) -> Option<&str> {
-        self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX).filter(|_| self.kind == "ConfigMap")
+        if self.kind == "ConfigMap" { self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX) } else { None }
     }
 
     /// Returns true for the ConfigMap that holds the Java agent.
@@ -131,14 +131,14 @@ impl Rendered {
     /// Updates the content hash in a Job's name after its text has changed.
     /// Jobs are immutable, so applying the changed Job under the old name would fail.
     pub fn rename_job(&mut self) {
-        let stem_length = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
-        if self.kind == "Job"
-            && let Some(stem) = self.name.get(..stem_length)
-        {
-            let name = format!("{stem}{}", content_hash(&self.text));
-            self.text = self.text.replacen(&self.name, &name, 1);
-            self.name = name;
+        if self.kind != "Job" {
+            return;
         }
+        let prefix_length = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
+        let Some(name_without_hash) = self.name.get(..prefix_length) else { return };
+        let new_name = format!("{name_without_hash}{}", content_hash(&self.text));
+        self.text = self.text.replacen(&self.name, &new_name, 1);
+        self.name = new_name;
     }
 }
 

@@ -35,6 +35,7 @@ pub(super) enum ListMerge {
 }
 
 /// Merges `overlay` into `base`. Mappings are merged recursively, and scalars replace the old value.
+/// A null in `overlay` keeps the old value. `list_merge` decides whether lists are concatenated or replaced.
 pub(super) fn merge(base: yaml::Value, overlay: &yaml::Value, list_merge: ListMerge) -> yaml::Value {
     match (base, overlay) {
         (base, yaml::Value::Null) => base,

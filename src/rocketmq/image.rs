@@ -30,21 +30,26 @@ impl Image {
 
     /// Returns true for the official RocketMQ image, which contains the name server, broker and other servers.
     pub fn is_official(&self) -> bool {
-        let path = self.reference.split('@').next().unwrap_or_default();
-        let tag_suffix_length = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
-        let path = path.get(..path.len() - tag_suffix_length).unwrap_or_default();
-        OFFICIAL_REPOSITORIES
-            .iter()
-            .any(|name| path.strip_suffix(name).is_some_and(|rest| rest.is_empty() || rest.ends_with('/')))
+        let without_digest = self.reference.split('@').next().unwrap_or_default();
+        let colon_and_tag_length = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
+        let repository = without_digest.get(..without_digest.len() - colon_and_tag_length).unwrap_or_default();
+        OFFICIAL_REPOSITORIES.iter().any(|official| {
+            let registry_prefix = repository.strip_suffix(official);
+            registry_prefix.is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('/'))
+        })
     }
 
     /// Returns the RocketMQ version that the tag names: `4.9.7`, `4.9.7-alpine`.
     pub fn version(&self) -> Option<Version> {
         let tag = self.tag.as_deref()?;
-        let (version, variant) = tag.split_once('-').map_or((tag, None), |(version, rest)| (version, Some(rest)));
-        let is_known = |variant: &str| TAG_VARIANT_SUFFIXES.iter().any(|known| variant.starts_with(known));
-        let version = version.strip_prefix('v').unwrap_or(version);
-        if variant.is_none_or(is_known) { Version::parse(version) } else { None }
+        let is_known_variant = |variant: &str| TAG_VARIANT_SUFFIXES.iter().any(|known| variant.starts_with(known));
+        let number = match tag.split_once('-') {
+            None => tag,
+            Some((number, variant)) if is_known_variant(variant) => number,
+            // An unknown suffix, such as `SNAPSHOT`, may mark an unreleased build.
+            Some(_) => return None,
+        };
+        Version::parse(number.strip_prefix('v').unwrap_or(number))
     }
 
     /// Infers the RocketMQ version from the image. Only 4.x and 5.x tags are trusted, because private images may use

@@ -35,7 +35,9 @@ impl TimerConfig {
     /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.
     /// Returns `None` if that window has fewer than two slots.
     pub(crate) fn safe_roll_window_slots(self) -> Option<u64> {
-        (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|roll_window_slots| *roll_window_slots >= 2)
+        let window_ms = self.retention_ms() / 2;
+        let slots = window_ms.checked_div(u64::from(self.slot_ms))?;
+        (slots >= 2).then_some(slots)
     }
 
     fn retention_ms(self) -> u64 {

@@ -23,10 +23,9 @@ impl Version {
 
     /// Parses `MAJOR.MINOR.PATCH`. Anything else, including `5.3.4-SNAPSHOT`, is not a released version.
     pub fn parse(text: &str) -> Option<Self> {
-        let mut numbers = text.split('.').map(parse_component);
-        // In each `??`, the first `?` rejects a missing number and the second an invalid one.
-        let version = Self::new(numbers.next()??, numbers.next()??, numbers.next()??);
-        numbers.next().is_none().then_some(version)
+        let (major, rest) = text.split_once('.')?;
+        let (minor, patch) = rest.split_once('.')?;
+        Some(Self::new(parse_component(major)?, parse_component(minor)?, parse_component(patch)?))
     }
 
     /// Returns true for RocketMQ 5, which adds proxies, controllers and gRPC clients.
@@ -171,8 +170,9 @@ pub struct Dashboard {
 
 /// Parses one number of a version. Rejects a sign or a leading zero.
 fn parse_component(text: &str) -> Option<u16> {
-    let is_canonical = text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
-    is_canonical.then(|| text.parse().ok()).flatten()
+    let is_all_digits = text.bytes().all(|byte| byte.is_ascii_digit());
+    let has_leading_zero = text.starts_with('0') && text != "0";
+    if is_all_digits && !has_leading_zero { text.parse().ok() } else { None }
 }
 
 #[cfg(test)]
@@ -181,9 +181,9 @@ mod tests {
 
     #[test]
     fn parse_accepts_only_three_decimal_numbers() {
-        for (text, want) in [("4.9.7", Some(Version::new(4, 9, 7))), ("5.10.0", Some(Version::new(5, 10, 0)))] {
-            assert_eq!(Version::parse(text), want, "{text}");
-            assert_eq!(want.map(|version| version.to_string()).as_deref(), Some(text));
+        for (text, version) in [("4.9.7", Version::new(4, 9, 7)), ("5.10.0", Version::new(5, 10, 0))] {
+            assert_eq!(Version::parse(text), Some(version), "{text}");
+            assert_eq!(version.to_string(), text);
         }
         for text in
             ["", "4.9", "4.9.7.1", "v4.9.7", "5.3.4-SNAPSHOT", "4.9.+7", "4.09.7", "4..7", " 4.9.7", "99999.0.0"]
@@ -195,7 +195,10 @@ mod tests {
     #[test]
     fn versions_compare_by_number() {
         assert!(Version::new(5, 10, 0) > Version::new(5, 9, 9));
-        // The version range of this predicate starts at 5.2.0.
+    }
+
+    #[test]
+    fn dledger_message_loss_starts_at_5_2_0() {
         assert!(!Version::new(5, 1, 4).dledger_loses_messages());
         assert!(Version::new(5, 2, 0).dledger_loses_messages());
     }

@@ -107,7 +107,11 @@ fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("use `key: value` lines");
     let diagnostic = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
     // A look-alike character, such as a full-width colon, turns a mapping into a string. Report that character instead.
-    node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
+    let is_string = node.as_str().is_some();
+    if is_string && let Some(lookalike) = typo::as_lookalike_diagnostic(&diagnostic, text) {
+        return lookalike;
+    }
+    diagnostic
 }
 
 /// Returns an error if `apiVersion` or `kind` does not identify a `RocketMQCluster`.
@@ -175,11 +179,15 @@ fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics)
         Value::Null => {}
         Value::Mapping(mapping) => {
             for pair in mapping {
-                match &pair.value.value {
-                    Value::String(text) => drop(pairs.insert(pair.key.clone(), text.clone())),
-                    Value::Null => drop(pairs.insert(pair.key.clone(), String::new())),
-                    _ => diagnostics.push(not_a_string_error(&format!("{path}[{}]", clip(&pair.key)), &pair.value)),
-                }
+                let text = match &pair.value.value {
+                    Value::String(text) => text.clone(),
+                    Value::Null => String::new(),
+                    _ => {
+                        diagnostics.push(not_a_string_error(&format!("{path}[{}]", clip(&pair.key)), &pair.value));
+                        continue;
+                    }
+                };
+                pairs.insert(pair.key.clone(), text);
             }
         }
         _ => {

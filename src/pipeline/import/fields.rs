@@ -27,7 +27,9 @@ impl<'a> MappingReader<'a> {
         };
         let (mut entries, mut overridden) = (BTreeMap::new(), Vec::new());
         for (key, value) in written {
-            overridden.extend(entries.insert(key.clone(), value).map(|earlier| (key, earlier)));
+            if let Some(earlier) = entries.insert(key.clone(), value) {
+                overridden.push((key, earlier));
+            }
         }
         Some(Self { label: label.to_owned(), warnings, entries, overridden })
     }
@@ -71,6 +73,7 @@ impl<'a> MappingReader<'a> {
 }
 
 impl Drop for MappingReader<'_> {
+    /// Warns about each key that was never taken, and about each duplicate key.
     fn drop(&mut self) {
         let unknown = mem::take(&mut self.entries).into_iter().map(|entry| (Reason::UnknownField, entry));
         let overridden = mem::take(&mut self.overridden).into_iter().map(|entry| (Reason::DuplicateKey, entry));

@@ -45,15 +45,18 @@ impl Groups {
             }
         }
         // `forbiddenTable` maps a group to topics, each with a bit mask. A non-zero mask forbids access.
-        for (name, topics) in document.take_mapping("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
-            let topics = match &topics.content {
+        for (name, item) in document.take_mapping("forbiddenTable") {
+            if item.is_empty() {
+                continue;
+            }
+            let forbidden_topics = match &item.content {
                 Content::Map(masks) => {
                     let forbidden = masks.iter().filter(|(_, mask)| mask.as_non_negative_int() != Some(0));
                     forbidden.map(|(topic, _)| topic.as_str()).collect()
                 }
-                _ => vec![topics.display_value()],
+                _ => vec![item.display_value()],
             };
-            for topic in topics {
+            for topic in forbidden_topics {
                 document.warnings.add_with_detail(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
                 self.blocked_groups.insert(name.clone());
             }
@@ -77,7 +80,7 @@ impl Groups {
             self.blocked_groups.insert(name.to_owned());
         }
         for (key, item) in fields.take_mapping("groupRetryPolicy") {
-            let is_default = item.is_null() || key == "type" && item.text() == Some("CUSTOMIZED");
+            let is_default = item.is_null() || (key == "type" && item.text() == Some("CUSTOMIZED"));
             if !is_default {
                 fields.report(Reason::GroupSetting, &format!("groupRetryPolicy.{key}: {}", item.display_value()));
             }
@@ -98,9 +101,10 @@ impl Groups {
     /// Returns the `groups` list of the values. Omits groups that are blocked or have an invalid name.
     pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
-        for (name, is_ordered) in
-            self.is_ordered_by_group.into_iter().filter(|(name, _)| !self.blocked_groups.contains(name))
-        {
+        for (name, is_ordered) in self.is_ordered_by_group {
+            if self.blocked_groups.contains(&name) {
+                continue;
+            }
             if format::CONSUMER_GROUP.accepts(&name) {
                 let ordered = if is_ordered { true.into() } else { Value::Null };
                 items.push(mapping([("name", name.into()), ("ordered", ordered)]));

@@ -81,7 +81,7 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
     let topics = importer.topics.into_values(release, &mut warnings);
     let groups = importer.groups.into_values(&mut warnings);
     let (acl, secrets) =
-        importer.accounts.into_values_and_secrets(release, [names(&topics), names(&groups)], &mut warnings);
+        importer.accounts.into_values_and_secrets(release, names(&topics), names(&groups), &mut warnings);
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };

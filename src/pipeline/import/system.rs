@@ -95,9 +95,8 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
     system
 }
 
-/// Returns the names that match `is_certain`.
-///
-/// In RocketMQ 4, no name is certain. If none is certain and exactly one matches `is_likely`, returns that name.
+/// Returns the names that match `is_certain`. If there are none, as in RocketMQ 4, falls back to the name that matches
+/// `is_likely`, provided that exactly one does.
 fn select_certain_or_likely<'a>(
     names: &[&'a str],
     is_certain: impl Fn(&str) -> bool,

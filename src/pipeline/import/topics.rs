@@ -66,16 +66,16 @@ impl Topics {
         let reply = format!("{DEFAULT_CLUSTER}{REPLY_TOPIC_SUFFIX}");
         let reserved = [DEFAULT_CLUSTER, &reply, &naming::broker_group(release, 0)];
         let mut items = Vec::new();
-        for (name, brokers) in &self.0 {
+        for (name, per_broker) in &self.0 {
             if name.starts_with(RETRY_PREFIX) {
                 // The broker creates a retry topic, with both permissions, when the consumer group connects.
-                if let Some(topic) = brokers.iter().find(|topic| topic.permission != PERM_READ_WRITE) {
+                if let Some(topic) = per_broker.iter().find(|topic| topic.permission != PERM_READ_WRITE) {
                     warnings.add_with_detail(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
                 }
             } else if !format::TOPIC.accepts(name) || reserved.contains(&name.as_str()) {
                 warnings.add(Reason::InvalidTopicName, name);
             } else {
-                items.extend(to_value(name, brokers, warnings));
+                items.extend(to_value(name, per_broker, warnings));
             }
         }
         items
@@ -154,12 +154,18 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
             warnings.add_with_detail(Reason::BrokersDiffer, name, "message.type");
         }
     }
-    let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
-    let (read, write) = (sum(|topic| topic.read_queues.or(topic.write_queues)), sum(|topic| topic.write_queues));
+    let total = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
+    let read_queues = total(|topic| topic.read_queues.or(topic.write_queues));
+    let write_queues = total(|topic| topic.write_queues);
+    let mut permission = brokers.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
     // Regardless of `perm`, consuming needs a read queue, and producing needs a write queue.
-    let usable = |queues, bit| if queues == Some(0) { 0 } else { bit };
-    let granted = brokers.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
-    let allow = match granted & (usable(read, PERM_READ) | usable(write, PERM_WRITE)) {
+    if read_queues == Some(0) {
+        permission &= !PERM_READ;
+    }
+    if write_queues == Some(0) {
+        permission &= !PERM_WRITE;
+    }
+    let allow = match permission {
         PERM_READ_WRITE => Value::Null,
         PERM_READ => TopicAccess::Subscribe.as_str().into(),
         PERM_WRITE => TopicAccess::Publish.as_str().into(),
@@ -168,24 +174,35 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
             return None;
         }
     };
-    if brokers.iter().any(|topic| topic.write_queues.is_none()) {
-        warnings.add(Reason::QueuesUnknown, name);
-    } else if let Some((read, write)) = read.zip(write).filter(|(read, write)| read != write) {
-        warnings.add_with_detail(
-            Reason::QueuesDiffer,
-            name,
-            &format!("readQueueNums: {read}, writeQueueNums: {write}"),
-        );
-    }
-    let queues = write.filter(|queues| *queues > 0).or(read);
-    if let Some(queues) = queues.filter(|queues| *queues > MAX_QUEUES) {
-        warnings.add_with_detail(Reason::TooManyQueues, name, &queues.to_string());
-    }
+    let queues = queues_value(name, brokers, read_queues, write_queues, warnings);
     if brokers.iter().any(|topic| topic.message_type == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);
     }
     let message_type =
         if first.message_type == MessageType::Normal { Value::Null } else { first.message_type.as_str().into() };
-    let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MAX_QUEUES).into());
     Some(mapping([("name", name.into()), ("queues", queues), ("type", message_type), ("allow", allow)]))
+}
+
+/// Returns a topic's `queues`: the total of its write queues, or of its read queues if it has no write queue.
+/// Warns if the count is unknown or too high, or if the two totals differ.
+fn queues_value(
+    name: &str,
+    brokers: &[Topic],
+    read_queues: Option<i64>,
+    write_queues: Option<i64>,
+    warnings: &mut Warnings,
+) -> Value {
+    if brokers.iter().any(|topic| topic.write_queues.is_none()) {
+        warnings.add(Reason::QueuesUnknown, name);
+    } else if let (Some(read), Some(write)) = (read_queues, write_queues)
+        && read != write
+    {
+        let detail = format!("readQueueNums: {read}, writeQueueNums: {write}");
+        warnings.add_with_detail(Reason::QueuesDiffer, name, &detail);
+    }
+    let Some(queues) = write_queues.filter(|count| *count > 0).or(read_queues) else { return Value::Null };
+    if queues > MAX_QUEUES {
+        warnings.add_with_detail(Reason::TooManyQueues, name, &queues.to_string());
+    }
+    queues.clamp(1, MAX_QUEUES).into()
 }

@@ -66,8 +66,10 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
 
 fn describe_connection(connection: &BlockedConnection) -> Message {
     let BlockedConnection { from_role, to_role, port, .. } = *connection;
+    if port == DNS_PORT {
+        return msg!("{} cannot send DNS queries to port {}", from_role.noun_phrase(), port);
+    }
     match (from_role, to_role) {
-        _ if port == DNS_PORT => msg!("{} cannot send DNS queries to port {}", from_role.noun_phrase(), port),
         (Role::Broker, Role::Broker) => msg!("the replicas of a broker group cannot reach each other on port {}", port),
         (Role::Controller | Role::NameServer, Role::Controller) => {
             msg!("the controllers cannot reach each other on port {}", port)
@@ -80,7 +82,9 @@ fn blocked_ports_warning(BlockedTraffic { location, ports, notes }: BlockedTraff
     let ports: Vec<String> = ports.iter().take(MAX_LISTED_PER_FINDING).map(u16::to_string).collect();
     let message = msg!("this NetworkPolicy blocks ports that RocketMQ needs: {}", ports.join(", "));
     let help = "add rules that allow these connections; if another policy allows them, lint both together";
-    notes
-        .into_iter()
-        .fold(Diagnostic::warning(rules::policy_blocks_port::CODE, message).at(location).help(help), Diagnostic::note)
+    let mut warning = Diagnostic::warning(rules::policy_blocks_port::CODE, message).at(location).help(help);
+    for note in notes {
+        warning = warning.note(note);
+    }
+    warning
 }

@@ -53,12 +53,9 @@ pub(super) fn collect_port_claims(
     let clusters: Vec<_> = clusters.collect();
     // Rendering is needed only if there is something that the ports of a cluster could conflict with.
     if clusters.len() > 1 || !claims.is_empty() {
-        claims.extend(
-            clusters
-                .into_iter()
-                .filter_map(|(document, tree)| cluster_document_claims(sources, document, tree))
-                .flatten(),
-        );
+        for (document, tree) in clusters {
+            claims.extend(cluster_document_claims(sources, document, tree).into_iter().flatten());
+        }
     }
     claims
 }
@@ -66,7 +63,8 @@ pub(super) fn collect_port_claims(
 /// Renders a `RocketMQCluster`, and returns the ports that its objects occupy. Returns `None` if rendering fails.
 fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<PortClaim>> {
     let manifests = pipeline::render(sources, &[expand::document_input(document)], &RequestedRelease::default(), &[]);
-    let (inventory, trees) = rendered::discover(&manifests.value?.objects);
+    let objects = manifests.value?.objects;
+    let (inventory, trees) = rendered::discover(&objects);
     let owner = Identity::from_object(tree);
     let location = tree.at(&FieldPath::from(["metadata", "name"])).unwrap_or(tree).location;
     let relocate = |claim: PortClaim| PortClaim {
@@ -148,19 +146,25 @@ fn host_ports(inventory: &Inventory, workload: &Workload, component: &Discovered
 
 /// Returns the placement to use for those Pods of a workload that are not pinned to a single node.
 fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
-    let constraints_as_yaml = || {
-        let mut path = component.container.as_ref()?.path.clone();
-        // Go up from `containers[N]` to the Pod spec.
-        path.pop().and(path.pop())?;
-        let pod = trees.get(workload.place.document)?.at(&workload.place.path)?.at(&path)?;
-        let fields = [pod.get("nodeSelector"), pod.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
-        Some(fields.into_iter().flatten().map(write::document).collect::<String>()).filter(|text| !text.is_empty())
-    };
     let has_node_constraints = workload.nodes == NodeConstraint::Chosen;
     if !has_node_constraints {
         return Placement::AnyNode;
     }
-    constraints_as_yaml().map_or(Placement::AnyNode, Placement::Matching)
+    node_constraints_yaml(workload, component, trees).map_or(Placement::AnyNode, Placement::Matching)
+}
+
+/// Returns the `nodeSelector` and node affinity of a component's Pods as YAML, or `None` if neither is set.
+fn node_constraints_yaml(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Option<String> {
+    let container = component.container.as_ref()?;
+    // Go up two steps, from `containers[N]` to the Pod spec.
+    let mut pod_spec_path = container.path.clone();
+    pod_spec_path.pop()?;
+    pod_spec_path.pop()?;
+    let document = trees.get(workload.place.document)?;
+    let pod_spec = document.at(&workload.place.path)?.at(&pod_spec_path)?;
+    let fields = [pod_spec.get("nodeSelector"), pod_spec.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
+    let yaml: String = fields.into_iter().flatten().map(write::document).collect();
+    (!yaml.is_empty()).then_some(yaml)
 }
 
 /// Returns one key per workload. Workloads with the same key belong to the same RocketMQ cluster.
@@ -175,19 +179,20 @@ fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
     let key = |(index, workload): (usize, &Workload)| {
         let namespace = workload.identity.namespace.as_deref();
         let object = trees.get(workload.place.document).and_then(|tree| tree.at(&workload.place.path));
-        let release =
-            workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered_by_rmq));
-        let mut brokers = inventory.components_of(workload).filter(|component| component.role == Role::Broker);
-        match (release, cluster_number_by_workload.get(&index)) {
-            (Some(release), _) => release_key(namespace, release),
-            (None, Some(number)) => number.to_string(),
-            (None, None) => {
-                let name = brokers.find_map(|component| {
-                    inventory.setting(*component.config_files_or_templates().first()?, "brokerClusterName")
-                });
-                format!("{namespace:?} {name:?}")
-            }
+        if object.is_some_and(is_rendered_by_rmq)
+            && let Some(release) = workload.labels.get("app.kubernetes.io/instance")
+        {
+            return release_key(namespace, release);
         }
+        if let Some(number) = cluster_number_by_workload.get(&index) {
+            return number.to_string();
+        }
+        let mut brokers = inventory.components_of(workload).filter(|component| component.role == Role::Broker);
+        let cluster_name = brokers.find_map(|broker| {
+            let config_file = *broker.config_files_or_templates().first()?;
+            inventory.setting(config_file, "brokerClusterName")
+        });
+        format!("{namespace:?} {cluster_name:?}")
     };
     inventory.workloads.iter().enumerate().map(key).collect()
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::port_claims::{Placement, PortClaim};
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::lint::{code_sets, rules};
+use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, msg};
 
 /// A finding lists at most this many ports.
@@ -20,13 +21,7 @@ pub(super) fn report_clashes(
     claims: &[PortClaim],
     existing_findings: &Diagnostics,
 ) -> Diagnostics {
-    let mut reported = BTreeSet::new();
-    for finding in
-        existing_findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code))
-    {
-        let labels = finding.labels.iter().map(|label| Some(label.location));
-        reported.extend(labels.chain([finding.location]));
-    }
+    let reported = rejected_node_port_locations(existing_findings);
     // The claims seen so far, by port and placement. The key `(port, None)` lists the claims of all placements.
     let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&PortClaim>> = BTreeMap::new();
     // For each pair of clusters and kind of conflict: the first two conflicting uses, and all conflicting ports.
@@ -34,24 +29,41 @@ pub(super) fn report_clashes(
     for claim in claims {
         // A claim that applies to any node overlaps with every placement, so it is also compared with the `None` list.
         let is_anywhere = matches!(claim.placement, Placement::Service | Placement::AnyNode);
-        let overlapping = [&claim.placement, &Placement::Service, &Placement::AnyNode].map(Some);
+        let overlapping = [Some(&claim.placement), Some(&Placement::Service), Some(&Placement::AnyNode)];
         let placement_keys = overlapping.into_iter().chain(is_anywhere.then_some(None));
         let mut candidates = placement_keys.filter_map(|placement| earlier.get(&(claim.port, placement))).flatten();
         let is_reported = claim.owner == claim.object && reported.contains(&claim.location);
-        if let Some(other) = candidates.find(|other| !is_reported && is_clash(inventory, claim, other)) {
-            let [ours, theirs] = [claim, other].map(|claim| claim.cluster.clone().unwrap_or_else(|| claim.owner.key()));
-            let key = format!("{ours}\n{theirs}\n{}", are_both_node_ports(claim, other));
+        if !is_reported && let Some(other) = candidates.find(|other| is_clash(inventory, claim, other)) {
+            let key = clash_key(claim, other);
             let (_, _, ports) = clashes.entry(key).or_insert_with(|| (claim, other, BTreeSet::new()));
             ports.insert(claim.port);
         }
         for placement in [Some(&claim.placement), None] {
             let list = earlier.entry((claim.port, placement)).or_default();
-            if list.len() < MAX_COMPARED_PORT_USES && list.last().is_none_or(|last| last.object != claim.object) {
+            let is_other_object = list.last().is_none_or(|last| last.object != claim.object);
+            if is_other_object && list.len() < MAX_COMPARED_PORT_USES {
                 list.push(claim);
             }
         }
     }
     clashes.into_values().map(|(claim, other, ports)| clash_finding(claim, other, &ports)).collect()
+}
+
+/// Returns every location that a finding about a rejected node port points at, including its labels.
+fn rejected_node_port_locations(findings: &Diagnostics) -> BTreeSet<Option<Location>> {
+    let mut locations = BTreeSet::new();
+    for finding in findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code)) {
+        let labels = finding.labels.iter().map(|label| Some(label.location));
+        locations.extend(labels.chain([finding.location]));
+    }
+    locations
+}
+
+/// Returns the key that groups conflicts into one finding: both clusters, and whether both ports are node ports.
+/// A Service of another application has no cluster, so its own identity is used.
+fn clash_key(claim: &PortClaim, other: &PortClaim) -> String {
+    let cluster_of = |claim: &PortClaim| claim.cluster.clone().unwrap_or_else(|| claim.owner.key());
+    format!("{}\n{}\n{}", cluster_of(claim), cluster_of(other), are_both_node_ports(claim, other))
 }
 
 /// Returns the finding for `claim`, which conflicts with the earlier use `other`. It lists all conflicting `ports`.
@@ -88,22 +100,29 @@ fn is_clash(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool
     // An object can be in the input twice, such as in a `RocketMQCluster` document and in the output of `rmq render`.
     let is_same_object =
         is_same_namespace && (&claim.object.kind, &claim.object.name) == (&other.object.kind, &other.object.name);
-    if is_same_object || (claim.cluster.is_none() && other.cluster.is_none()) {
+    let involves_rocketmq = claim.cluster.is_some() || other.cluster.is_some();
+    if is_same_object || !involves_rocketmq {
         return false;
     }
-    if are_both_node_ports(claim, other)
-        || (matches!(claim.placement, Placement::Node(_)) && claim.placement == other.placement)
-    {
+    let is_pinned_to_same_node = matches!(claim.placement, Placement::Node(_)) && claim.placement == other.placement;
+    if are_both_node_ports(claim, other) || is_pinned_to_same_node {
         return true;
     }
+    // The replicas of one cluster are expected to use the same ports on different nodes.
+    if claim.cluster == other.cluster {
+        return false;
+    }
+    let are_on_distinct_nodes = is_same_namespace && are_separated_by_anti_affinity(inventory, claim, other);
+    !are_on_distinct_nodes
+}
+
+/// Returns true if both claims belong to workloads, and one workload has anti-affinity to the other's Pods.
+fn are_separated_by_anti_affinity(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool {
+    let Some(ours) = claim.workload.and_then(|index| inventory.workloads.get(index)) else { return false };
+    let Some(theirs) = other.workload.and_then(|index| inventory.workloads.get(index)) else { return false };
     let has_anti_affinity = |from: &Workload, to: &Workload| {
         let anti_affinity_selectors = &from.apart;
         anti_affinity_selectors.iter().any(|selector| selector.matches(&to.labels))
     };
-    let [ours, theirs] = [claim, other].map(|claim| inventory.workloads.get(claim.workload?));
-    let on_distinct_nodes = ours
-        .zip(theirs)
-        .is_some_and(|(ours, theirs)| has_anti_affinity(ours, theirs) || has_anti_affinity(theirs, ours));
-    // The replicas of one cluster are expected to use the same ports on different nodes.
-    claim.cluster != other.cluster && !(is_same_namespace && on_distinct_nodes)
+    has_anti_affinity(ours, theirs) || has_anti_affinity(theirs, ours)
 }

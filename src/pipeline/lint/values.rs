@@ -20,17 +20,14 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         pipeline::render(sources, &[input], &RequestedRelease::default(), &[]);
     let Some(Manifests { objects, cluster }) = value else { return findings };
     let patched = RenderedFindings::new(&objects);
-    let unpatched = (!cluster.patches.is_empty()).then(|| render::render(&cluster, &[]).ok()).flatten();
-    let unpatched_keys = unpatched.map(|objects| RenderedFindings::new(&objects).keys());
-    if let Some(before) = &unpatched_keys {
-        let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect_set();
-        let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect_set();
-        // Drop a finding about the values if a user patch fixes the problem in the rendered manifests.
-        findings.retain(|finding| !before.contains(&finding.code.number) || after.contains(&finding.code.number));
+    let unpatched_keys = finding_keys_without_patches(&cluster);
+    if let Some(unpatched_keys) = &unpatched_keys {
+        drop_findings_fixed_by_patches(&mut findings, unpatched_keys, &patched);
     }
     let reported_codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect_set();
-    let locations = findings.iter().map(|finding| (finding.code.number, finding.location)).collect_set();
-    let (origins, mut added) = (OriginFinder { cluster: &cluster, tree }, BTreeSet::new());
+    let reported_locations = findings.iter().map(|finding| (finding.code.number, finding.location)).collect_set();
+    let origins = OriginFinder { cluster: &cluster, tree };
+    let mut added = BTreeSet::new();
     for finding in patched.findings.iter() {
         let object = finding.location.and_then(|location| objects.get(patched.yaml.object_at(location)));
         let text = finding.location.and_then(|location| patched.yaml.sources.slice(location));
@@ -38,8 +35,10 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         let is_caused_by_patch = unpatched_keys.as_ref().is_some_and(|keys| !keys.contains(&patched.key(finding)));
         let origin = if is_caused_by_patch {
             origins.locate_patch(object)
-        } else if let Some((origin, value)) = text.and_then(|line| origins.locate_config_key(line)) {
-            if [origin.location, value].iter().any(|location| locations.contains(&(finding.code.number, *location))) {
+        } else if let Some((origin, value_location)) = text.and_then(|line| origins.locate_config_key(line)) {
+            let is_reported_at =
+                |location: Option<Location>| reported_locations.contains(&(finding.code.number, location));
+            if is_reported_at(origin.location) || is_reported_at(value_location) {
                 continue;
             }
             origin
@@ -55,6 +54,27 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         }
     }
     findings
+}
+
+/// Lints the cluster as rendered without its patches. Returns `None` if it has no patches or fails to render.
+fn finding_keys_without_patches(cluster: &Cluster) -> Option<BTreeSet<FindingKey>> {
+    if cluster.patches.is_empty() {
+        return None;
+    }
+    let objects = render::render(cluster, &[]).ok()?;
+    Some(RenderedFindings::new(&objects).keys())
+}
+
+/// Drops each finding about the values whose code occurs in the unpatched manifests, but not in the patched ones.
+fn drop_findings_fixed_by_patches(
+    findings: &mut Diagnostics,
+    unpatched_keys: &BTreeSet<FindingKey>,
+    patched: &RenderedFindings,
+) {
+    let codes_before: BTreeSet<u16> = unpatched_keys.iter().map(|(code, ..)| *code).collect_set();
+    let codes_after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect_set();
+    let is_fixed = |code: u16| codes_before.contains(&code) && !codes_after.contains(&code);
+    findings.retain(|finding| !is_fixed(finding.code.number));
 }
 
 /// Rendered objects as one YAML file, with the lint findings in that file.
@@ -129,23 +149,26 @@ impl OriginFinder<'_> {
         Some((Origin { location: entry.key.location, path: Some(entry.key.field.clone()) }, entry.value.location))
     }
 
-    /// Finds the field of the values that was rendered as `text`. Falls back to the role's section of the values.
+    /// Finds the field of the values that was rendered as `text`: first in the role's section, then in `image`.
+    /// Falls back to the role's section itself, or to the start of the values if there is no role.
     fn locate_field(&self, role: Option<Role>, text: Option<&str>) -> Origin {
         let Some(role) = role else { return Origin { location: self.tree.and_then(|tree| tree.location), path: None } };
         let text = text.map(|text| text.trim_matches(['"', '\'']));
-        let find = |section: &str| {
-            let node = section.split('.').try_fold(self.tree?, |node, key| node.get(key))?;
-            Some(Origin { location: Some(find_scalar(node, text?)?), path: Some(section.to_owned()) })
+        let find_in = |section: &str| {
+            let (tree, text) = self.tree.zip(text)?;
+            let section_node = section.split('.').try_fold(tree, |node, key| node.get(key))?;
+            let location = find_scalar(section_node, text)?;
+            Some(Origin { location: Some(location), path: Some(section.to_owned()) })
         };
-        find(role.section()).or_else(|| find("image")).unwrap_or_else(|| self.locate_section(role.section()))
+        find_in(role.section()).or_else(|| find_in("image")).unwrap_or_else(|| self.locate_section(role.section()))
     }
 
     /// Returns the location of a section's top-level key. Falls back to the start of the values if the key is absent.
     fn locate_section(&self, path: &str) -> Origin {
-        let mut entries = self.tree.and_then(Node::as_mapping).into_iter().flat_map(crate::yaml::Mapping::iter);
-        let first = entries.next();
-        let matching = first.into_iter().chain(entries).find(|entry| path.split('.').next() == Some(&entry.key));
-        let location = matching.or(first).and_then(|entry| entry.key_location);
+        let top_level_key = path.split('.').next().unwrap_or(path);
+        let entries = || self.tree.and_then(Node::as_mapping).into_iter().flat_map(crate::yaml::Mapping::iter);
+        let section = entries().find(|entry| entry.key == top_level_key);
+        let location = section.or_else(|| entries().next()).and_then(|entry| entry.key_location);
         Origin { location: location.or(self.tree.and_then(|tree| tree.location)), path: Some(path.to_owned()) }
     }
 }
@@ -158,8 +181,8 @@ fn find_scalar(node: &Node, text: &str) -> Option<Location> {
         Value::Sequence(items) => items.iter().find_map(|item| find_scalar(item, text)),
         _ => {
             let value = node.as_str().filter(|value| !value.is_empty())?;
-            let prefix = text.strip_suffix(value)?;
-            node.location.filter(|_| prefix.is_empty() || prefix.ends_with(':'))
+            let is_image_tag = text.strip_suffix(value).is_some_and(|repository| repository.ends_with(':'));
+            if value == text || is_image_tag { node.location } else { None }
         }
     }
 }

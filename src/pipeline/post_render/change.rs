@@ -33,10 +33,14 @@ impl ChangedObject {
         plan: ObjectPlan,
         reserialize_reason: Option<CannotEdit>,
     ) -> Option<Self> {
-        let (is_empty, anew) = (plan.is_empty(), reserialize_reason.filter(|_| !plan.planned.is_empty()));
+        if plan.is_empty() {
+            return None;
+        }
         let ObjectPlan { planned: mut changes, added, left, .. } = plan;
         changes.shrink_to_fit();
-        (!is_empty).then_some(Self { identity, origin, changes, added, left, anew })
+        // Only an object that changed reports why its document was reserialized.
+        let reserialize_reason = if changes.is_empty() { None } else { reserialize_reason };
+        Some(Self { identity, origin, changes, added, left, anew: reserialize_reason })
     }
 }
 
@@ -69,7 +73,8 @@ pub(super) fn apply_passes<'a>(
     let mut list_lengths = BTreeMap::new();
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
-        if object.path.steps().is_empty() {
+        let is_whole_document = object.path.steps().is_empty();
+        if is_whole_document {
             added.extend(plan.new_objects().iter().map(|new| serialize_added_object(document, &origin, new)));
         } else {
             changes.extend(append_to_list(node, object, plan.new_objects(), &mut list_lengths));
@@ -80,8 +85,8 @@ pub(super) fn apply_passes<'a>(
     let report = |(object, plan): (&Object<'_>, ObjectPlan)| {
         ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, reserialize_reason)
     };
-    let objects = objects.iter().zip(plans).filter_map(report).collect();
-    Ok(DocumentResult { edited, added, objects })
+    let changed_objects = objects.iter().zip(plans).filter_map(report).collect();
+    Ok(DocumentResult { edited, added, objects: changed_objects })
 }
 
 /// Writes the changes to a document. Returns `None` if there are none.
@@ -109,15 +114,14 @@ fn append_to_list(
     new_objects: &[Node],
     list_lengths: &mut BTreeMap<String, usize>,
 ) -> Vec<Change> {
-    let mut list = object.path.clone();
-    list.pop();
-    let before = document.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
-    let end = list_lengths.entry(list.to_string()).or_insert(before);
-    let append = |node: &Node| {
-        *end += 1;
-        Change::Set(list.clone().index(*end - 1), node.clone())
-    };
-    new_objects.iter().map(append).collect()
+    let mut list_path = object.path.clone();
+    list_path.pop();
+    let original_length = document.at(&list_path).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
+    let length = list_lengths.entry(list_path.to_string()).or_insert(original_length);
+    let first_new_index = *length;
+    *length += new_objects.len();
+    let set_item = |(index, node): (usize, &Node)| Change::Set(list_path.clone().index(index), node.clone());
+    (first_new_index..*length).zip(new_objects).map(set_item).collect()
 }
 
 /// Serializes a new object so that Helm attributes it to the same template as `document`.

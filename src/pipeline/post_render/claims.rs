@@ -87,9 +87,6 @@ fn duplicate_node_port_error(current: &ClusterDocument, other: &ClusterDocument,
 fn cluster_conflict_error(current: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
     let error = Diagnostic::error(code::CONTRADICTION, message).at(current.location);
     let error = error.label(other.location, "the other cluster");
-    with_template_note(
-        with_template_note(error, "the document", &current.origin),
-        "the conflicting value",
-        &other.origin,
-    )
+    let error = with_template_note(error, "the document", &current.origin);
+    with_template_note(error, "the conflicting value", &other.origin)
 }

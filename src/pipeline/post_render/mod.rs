@@ -34,6 +34,7 @@ use crate::values::Input;
 pub fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(input);
     if !config.allow_empty && documents::is_without_objects(&text) {
+        // Input with other text takes the slow path, whose error points at that text.
         return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
     }
     let passes = post_render::enabled(config);
@@ -92,7 +93,9 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
     let help = "check the command that pipes into `rmq`; for values, run `rmq render -f FILE`; to accept any text, \
          use `--allow-empty`";
     let error = empty_input_error().at(Location { source, span: Span::new(start, start + line.len()) }).help(help);
-    if ERROR_MARKERS.iter().any(|word| line.contains(word)) { error } else { error.secret() }
+    // Any line other than an error message may be a password, so the diagnostic does not quote it.
+    let is_error_message = ERROR_MARKERS.iter().any(|marker| line.contains(marker));
+    if is_error_message { error } else { error.secret() }
 }
 
 /// Post-renders like [`post_render`], but saves memory and does not try the fast path.

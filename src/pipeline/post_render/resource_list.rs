@@ -28,20 +28,20 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 #[doc(hidden)]
 pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
-    // For each source of configuration, the outer `None` means that it is absent, and the inner one that it is invalid.
-    let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
-    let (location, function_config) = read_function_config(sources, input);
-    let function_config = function_config.map(|report| report.take(&mut diagnostics));
-    if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &function_config)
-        && from_file != from_list
-    {
+    let file_config = file.and_then(|file| config::load(sources, file).take(&mut diagnostics));
+    let (location, function_report) = read_function_config(sources, input);
+    let Some(function_report) = function_report else {
+        return Report::ok(file_config.unwrap_or_default()).prepend(diagnostics).fail_on_errors();
+    };
+    let function_config = function_report.take(&mut diagnostics);
+    let are_conflicting = file_config.is_some() && function_config.is_some() && file_config != function_config;
+    if are_conflicting && let Some(file) = file {
         let message = "the functionConfig conflicts with the `--config` file";
-        let at_file = Location { source: *file, span: Span::new(0, 0) };
+        let at_file = Location { source: file, span: Span::new(0, 0) };
         let error = Diagnostic::error(code::CONTRADICTION, message).at(location).label(at_file, "the file");
         diagnostics.push(error.help("use only one of them, or make them identical"));
     }
-    let config = function_config.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
-    Report::ok(config).prepend(diagnostics).fail_on_errors()
+    Report::ok(function_config.unwrap_or_default()).prepend(diagnostics).fail_on_errors()
 }
 
 /// Returns the location of the `functionConfig` and the configuration in it, if any.
@@ -102,7 +102,8 @@ fn to_values_input(list: &ResourceList<'_>, node: &Node) -> Input {
 fn function_config_cluster<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
     let node = list.function_config().filter(|node| is_cluster(node))?;
     let identity = Identity::from_object(node);
-    (!list.items().iter().any(|item| Identity::from_object(item) == identity)).then_some(node)
+    let is_also_an_item = list.items().iter().any(|item| Identity::from_object(item) == identity);
+    if is_also_an_item { None } else { Some(node) }
 }
 
 /// The planned changes to the items of a `ResourceList`.
@@ -187,14 +188,15 @@ impl PostRenderer<'_> {
             .without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
         let keeps_cluster_item = index.is_none() || documents::is_local_config(node);
         if keeps_cluster_item {
+            // An object that an earlier run rendered updates its item, and is not inserted again.
             objects.retain(|object| !update_existing_item(list, object, items));
         }
         let Some(index) = index else { return items.appended.append(&mut objects) };
         let path = ResourceList::item_path(index);
-        let change = match keeps_cluster_item {
-            true if objects.is_empty() => None,
-            true => Some(Change::Follow(path, objects)),
-            false => Some(Change::Replace(path, objects)),
+        let change = if keeps_cluster_item {
+            (!objects.is_empty()).then(|| Change::Follow(path, objects))
+        } else {
+            Some(Change::Replace(path, objects))
         };
         items.replaced.insert(index, change);
     }
@@ -228,23 +230,26 @@ impl PostRenderer<'_> {
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
         // Apply changes in descending index order, so that the remaining indices stay valid.
         let count = list.items().len();
-        let last_index = count.checked_sub(1);
-        match last_index {
-            _ if appended.is_empty() => {}
-            Some(index) if replaced.get(&index).is_none_or(Option::is_none) => {
-                changes.push(Change::Follow(ResourceList::item_path(index), appended));
+        if !appended.is_empty() {
+            let is_replaced = |index: usize| replaced.get(&index).is_some_and(Option::is_some);
+            match count.checked_sub(1) {
+                None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(appended))),
+                // The last item is itself changed or removed, so insert at the end of the list, not after that item.
+                Some(last_index) if is_replaced(last_index) => {
+                    let insert_at_end = |object| Change::Insert(ResourceList::item_path(count), object);
+                    changes.extend(appended.into_iter().rev().map(insert_at_end));
+                }
+                Some(last_index) => changes.push(Change::Follow(ResourceList::item_path(last_index), appended)),
             }
-            // The last item is itself changed or removed, so insert at the end of the list instead of after that item.
-            Some(_) => {
-                changes.extend(
-                    appended.into_iter().rev().map(|object| Change::Insert(ResourceList::item_path(count), object)),
-                );
-            }
-            None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(appended))),
         }
         changes.extend(replaced.into_values().rev().flatten());
-        let edited = change::write_changes(&list.document, &list.node, &changes);
-        let edited = edited.map_err(|error| self.diagnostics.extend(error)).unwrap_or_default();
+        let edited = match change::write_changes(&list.document, &list.node, &changes) {
+            Ok(edited) => edited,
+            Err(errors) => {
+                self.diagnostics.extend(errors);
+                None
+            }
+        };
         let reserialize_reason = edited.as_ref().and_then(|edited| edited.anew);
         self.result.expanded.iter_mut().for_each(|expansion| expansion.anew = reserialize_reason);
         for (_, identity, plan) in plans {

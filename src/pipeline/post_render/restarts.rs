@@ -25,16 +25,21 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
     for group in &split_groups {
         warnings.push(simultaneous_restart_warning(group));
     }
-    warnings.extend(
-        node_count_warning(inventory, |workload| gained_anti_affinity.contains(&workload.identity.key()))
-            .into_iter()
-            .collect(),
-    );
+    let needs_more_nodes = |workload: &Workload| gained_anti_affinity.contains(&workload.identity.key());
+    if let Some(warning) = node_count_warning(inventory, needs_more_nodes) {
+        warnings.push(warning);
+    }
+    mark_full_restarts(inventory, &split_groups, objects);
+    warnings
+}
+
+/// Raises `RollingRestart` to `FullRestart` for the workloads of `split_groups` and the ConfigMaps they mount.
+fn mark_full_restarts(inventory: &Inventory, split_groups: &[SplitGroup<'_>], objects: &mut [ChangedObject]) {
     let mut group_workloads = BTreeSet::new();
     group_workloads
         .extend(split_groups.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
     if group_workloads.is_empty() {
-        return warnings;
+        return;
     }
     for object in objects {
         let is_config_map = object.identity.is_kind("", "ConfigMap");
@@ -45,14 +50,13 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
             changes.for_each(|change| change.effect = Effect::FullRestart);
         }
     }
-    warnings
 }
 
 /// Returns the identity keys of the objects that have at least one change for which `matches` is true.
 fn objects_with_change(objects: &[ChangedObject], matches: impl Fn(&PlannedChange) -> bool) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
-    let objects = objects.iter().filter(|object| object.changes.iter().any(&matches));
-    keys.extend(objects.map(|object| object.identity.key()));
+    let matching = objects.iter().filter(|object| object.changes.iter().any(&matches));
+    keys.extend(matching.map(|object| object.identity.key()));
     keys
 }
 
@@ -84,8 +88,8 @@ fn simultaneous_restart_warning(group: &SplitGroup<'_>) -> Diagnostic {
 /// Joins two or more names as `a, b and c`. After `MAX_LISTED_WORKLOADS` names, the rest are only counted.
 fn join_names(names: &[String]) -> Message {
     match names {
-        [names @ .., last] if !names.is_empty() && names.len() < MAX_LISTED_WORKLOADS => {
-            msg!("{} and {}", names.join(", "), last)
+        [leading @ .., last] if (2..=MAX_LISTED_WORKLOADS).contains(&names.len()) => {
+            msg!("{} and {}", leading.join(", "), last)
         }
         _ => {
             let shown: Vec<&str> = names.iter().take(MAX_LISTED_WORKLOADS).map(String::as_str).collect();
@@ -112,7 +116,7 @@ fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
 
 /// Warns how many nodes the added anti-affinity needs. The warning names the group of Pods that needs the most nodes.
 fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workload) -> bool) -> Option<Diagnostic> {
-    let needed_nodes = |workload: &&Workload| {
+    let needed_nodes = |workload: &Workload| {
         if let Some(large_group) = inventory.large_group(workload) {
             return large_group.pods;
         }
@@ -120,19 +124,17 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
         group_workloads.iter().map(|member| member.count()).sum::<u32>()
     };
     let affected_workloads = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
-    // If several workloads need the same number of nodes, the first one is reported.
-    let (needed, workload) = affected_workloads
-        .rev()
-        .map(|workload| (needed_nodes(&workload), workload))
-        .max_by_key(|(needed, _)| *needed)?;
+    let needs = affected_workloads.map(|workload| (needed_nodes(workload), workload));
+    // On a tie, `max_by_key` returns the last item. Reversing the order makes it return the first workload.
+    let (needed, workload) = needs.rev().max_by_key(|(needed, _)| *needed)?;
     let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
     let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
-    let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
+    let workload_list = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
     let message = msg!(
         "the `{}` pass requires {} nodes: each Pod of {} must run on a different node",
         post_render::PLACEMENT,
         needed,
-        names
+        workload_list
     );
     let help =
         "if you have fewer nodes, disable this pass: list only the other passes under `passes` in the config file";

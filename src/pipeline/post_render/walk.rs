@@ -48,7 +48,8 @@ pub(super) fn walk(
 /// Returns true if a text search finds no RocketMQ content in the input that these passes could act on.
 pub(super) fn is_unrelated(input: &[u8], passes: &[&'static Pass]) -> bool {
     let has_hardening_pass = passes.iter().any(|pass| pass.extent.is_hardening());
-    documents::is_unrelated(input) && !(has_hardening_pass && documents::may_contain_config_file(input))
+    let may_harden_config_file = || has_hardening_pass && documents::may_contain_config_file(input);
+    documents::is_unrelated(input) && !may_harden_config_file()
 }
 
 /// The state for post-rendering one input.
@@ -95,22 +96,21 @@ impl<'a> PostRenderer<'a> {
         documents: &[Document<'_>],
     ) -> Self {
         let passes = post_render::enabled(config);
-        let is_lazy = mode != WalkMode::Full;
-        let is_unrelated = is_lazy && is_unrelated(sources.text(input).as_bytes(), &passes);
-        let is_skippable = |document: &Document<'_>| {
-            let text = document.content();
-            let is_unrelated_crd = || documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
-            is_unrelated || is_lazy && is_unrelated_crd()
-        };
+        let may_skip = mode != WalkMode::Full;
+        let is_input_unrelated = may_skip && is_unrelated(sources.text(input).as_bytes(), &passes);
+        let is_other_crd = |text: &str| documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
+        let can_skip = |document: &Document<'_>| is_input_unrelated || (may_skip && is_other_crd(document.content()));
+        let charts_with_hooks =
+            if is_input_unrelated { BTreeSet::new() } else { expand::charts_with_test_hooks(documents) };
         Self {
             sources,
             config,
             release,
-            charts_with_hooks: if is_unrelated { BTreeSet::new() } else { expand::charts_with_test_hooks(documents) },
+            charts_with_hooks,
             mode,
-            is_unrelated,
-            skippable: documents.iter().map(is_skippable).collect(),
-            needs_inventory: !is_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
+            is_unrelated: is_input_unrelated,
+            skippable: documents.iter().map(can_skip).collect(),
+            needs_inventory: !is_input_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
             passes,
             finder: Finder::default(),
             current_document: 0,
@@ -154,9 +154,9 @@ impl PostRenderer<'_> {
         for document in documents.iter().filter(|document| !self.is_skippable(document)).collect::<Vec<_>>() {
             let Ok(node) = self.read(document, false) else { continue };
             self.finder.add_document(document.index, document, &node);
-            let is_object = matches!(node.value, Value::Mapping(_) | Value::Null);
+            let is_well_formed = matches!(node.value, Value::Mapping(_) | Value::Null);
             let is_third_party = |object: &Object<'_>| matches!(expand::classify(object), Ok(None));
-            let is_skippable = is_object && documents::objects(&node).iter().all(is_third_party);
+            let is_skippable = is_well_formed && documents::objects(&node).iter().all(is_third_party);
             if let Some(skippable) = self.skippable.get_mut(document.index) {
                 *skippable = is_skippable && self.mode != WalkMode::Full;
             }
@@ -200,27 +200,27 @@ impl PostRenderer<'_> {
         let may_change = self.may_change(document);
         let is_skipped = self.is_skippable(document) && !may_change;
         let read = (!is_skipped).then(|| self.read(document, may_change));
-        if !self.needs_inventory
-            && !self.is_unrelated
-            && let Some(Ok(node)) = read.as_ref()
-        {
+        let discovers_while_walking = !self.needs_inventory && !self.is_unrelated;
+        if discovers_while_walking && let Some(Ok(node)) = read.as_ref() {
             self.finder.add_document(document.index, document, node);
         }
         let action = match read {
             None => DocumentAction::Keep,
             Some(Ok(node)) => self.choose_action(document, node, may_change),
             Some(Err(errors)) => {
-                let may_change = post_render::may_change(&self.passes, document.content());
-                self.diagnostics
-                    .extend(errors.iter().map(|error| downgrade_if_unrelated(document, error, may_change)).collect());
+                let has_pass_keyword = post_render::may_change(&self.passes, document.content());
+                let findings = errors.iter().map(|error| downgrade_if_unrelated(document, error, has_pass_keyword));
+                self.diagnostics.extend(findings.collect());
                 DocumentAction::Keep
             }
         };
+        let next_needs_separator = || next.is_some_and(|next| !next.is_separated());
         match action {
             DocumentAction::Keep => self.copy_input(document.span()),
             DocumentAction::Drop => {}
             DocumentAction::RunPasses(node) => {
-                if self.edit_document(document, &node) && next.is_some_and(|next| !next.is_separated()) {
+                let has_added_documents = self.edit_document(document, &node);
+                if has_added_documents && next_needs_separator() {
                     self.append("---\n".to_owned());
                     let end = document.span().range().end;
                     self.result.edits.push((end..end, "---\n".to_owned()));
@@ -228,7 +228,7 @@ impl PostRenderer<'_> {
             }
             DocumentAction::Expand(origin) => {
                 self.expand(document, origin);
-                if next.is_some_and(|next| !next.is_separated()) {
+                if next_needs_separator() {
                     self.append("---\n".to_owned());
                 }
             }
@@ -281,11 +281,11 @@ impl PostRenderer<'_> {
             if renderer.passes.is_empty() {
                 return renderer.append(text);
             }
-            let documents = documents::split(document.source, &text);
-            let changed = documents.and_then(|documents| {
-                documents.iter().try_for_each(|document| renderer.run_passes_on_expanded(document))
-            });
-            renderer.diagnostics.extend(changed.err().unwrap_or_default());
+            let outcome = documents::split(document.source, &text)
+                .and_then(|rendered| rendered.iter().try_for_each(|object| renderer.run_passes_on_expanded(object)));
+            if let Err(errors) = outcome {
+                renderer.diagnostics.extend(errors);
+            }
         });
     }
 
@@ -300,13 +300,13 @@ impl PostRenderer<'_> {
 
     /// Runs the passes on a document rendered from a `RocketMQCluster`. The changes are not recorded as input edits.
     fn run_passes_on_expanded(&mut self, document: &Document<'_>) -> Result<(), Diagnostics> {
-        if let Some(DocumentResult { edited, added, .. }) = self.run_passes(document, &document.read()?) {
-            self.append(match edited {
-                Some(edited) => document.separator().to_owned() + &edited.content(),
-                None => document.full_text().to_owned(),
-            });
-            self.append(added);
-        }
+        let node = document.read()?;
+        let Some(DocumentResult { edited, added, .. }) = self.run_passes(document, &node) else { return Ok(()) };
+        self.append(match edited {
+            Some(edited) => document.separator().to_owned() + &edited.content(),
+            None => document.full_text().to_owned(),
+        });
+        self.append(added);
         Ok(())
     }
 
@@ -314,16 +314,16 @@ impl PostRenderer<'_> {
     fn edit_document(&mut self, document: &Document<'_>, node: &Node) -> bool {
         let Some(DocumentResult { edited, added, .. }) = self.run_passes(document, node) else { return false };
         self.append_edited(document, edited);
-        let has_new = !added.is_empty();
-        if has_new {
-            let end = document.span().range().end;
-            let first = self.result.segments.len();
-            self.ensure_newline(document.source);
-            self.append(added);
-            let new = self.result.texts(self.sources.text(document.source)).skip(first).collect();
-            self.result.edits.push((end..end, new));
+        if added.is_empty() {
+            return false;
         }
-        has_new
+        let end = document.span().range().end;
+        let earlier_segments = self.result.segments.len();
+        self.ensure_newline(document.source);
+        self.append(added);
+        let inserted_text = self.result.texts(self.sources.text(document.source)).skip(earlier_segments).collect();
+        self.result.edits.push((end..end, inserted_text));
+        true
     }
 
     /// Appends a document to the output, with its edits.

@@ -81,7 +81,7 @@ spec:
 }
 
 #[test]
-fn independent_masters_accept_messages_when_one_fails() {
+fn producers_continue_only_if_an_independent_master_remains() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
     let brokers = |name, replicas, conf| BrokerFixture { name, replicas, conf, ..DEFAULT_BROKERS }.to_yaml();
@@ -129,11 +129,8 @@ fn independent_masters_accept_messages_when_one_fails() {
 fn broker_group_can_span_stateful_sets_in_any_order() {
     use Messages::Kept;
     use Sending::{GoesOn, Stops};
-    let brokers = |name, conf| BrokerFixture { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml();
-    let (master, replica) = (
-        brokers("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
-        brokers("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
-    );
+    let master = single_broker_yaml("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2");
+    let replica = single_broker_yaml("r", "brokerName=a brokerRole=SLAVE brokerId=1");
     // Each result is the effect on producers, the effect on messages, and the group's `(remaining, total)` brokers.
     for manifests in [format!("{master}{replica}"), format!("{replica}{master}")] {
         assert_eq!(outcome_of(&manifests, &named_failure(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{manifests}");
@@ -220,7 +217,8 @@ fn messages_are_lost_if_store_is_not_on_a_volume() {
     // `Wait` means that the messages are unavailable until the Pod recovers, but are not lost.
     assert_eq!(messages_after_failure(&on_volume), Ok(Messages::Wait));
     assert_eq!(messages_after_failure(&misplaced), Ok(Messages::Lost));
-    // This command does not read the mounted config file, so the broker does not store its messages in /data.
+    // With the relative path `../conf/`, the broker does not read the mounted config file.
+    // It therefore does not store its messages in /data.
     let config_ignored =
         BrokerFixture { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
     let config_ignored = config_ignored.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");

@@ -56,12 +56,16 @@ pub(super) fn status_step(cluster: &Cluster, program: &str) -> Option<Step> {
 /// Returns the names of the `LoadBalancer` Services whose addresses must be set in the values.
 fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
-    let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
-    let broker_services = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
-    let name_server_service = [naming::name_servers(release)].into_iter();
-    let proxies = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::LoadBalancer);
-    let services = if uses_load_balancers { name_server_service.chain(broker_services).collect() } else { Vec::new() };
-    services.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
+    let mut services = Vec::new();
+    if *cluster.external.exposure == Exposure::LoadBalancer {
+        services.push(naming::name_servers(release));
+        // Each broker's Service has the name of its Pod.
+        services.extend(cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone()));
+    }
+    if cluster.proxies.as_ref().is_some_and(|proxies| *proxies.service == ServiceType::LoadBalancer) {
+        services.push(naming::proxies(release));
+    }
+    services
 }
 
 /// Returns the step that collects load balancer addresses, if any are missing from the values.

@@ -117,10 +117,11 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
 /// Returns the step that creates the store directories on the nodes, for `local` and `hostPath` persistence.
 fn store_directories_step(cluster: &Cluster) -> Option<Step> {
     let persistence = &cluster.brokers.persistence;
-    let is_pinned = persistence.r#type == PersistenceType::Local;
-    if !is_pinned && persistence.r#type != PersistenceType::HostPath {
-        return None;
-    }
+    let is_pinned = match persistence.r#type {
+        PersistenceType::Local => true,
+        PersistenceType::HostPath => false,
+        PersistenceType::Claim | PersistenceType::EmptyDir => return None,
+    };
     // Both iterators yield the UID, the name and the node index of each Pod.
     let brokers = cluster
         .groups
@@ -132,9 +133,10 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
     });
     let mut commands_by_node: Vec<NodeCommands> = Vec::new();
     let mut text = String::new();
-    for (uid, pod, node) in controllers.chain(brokers) {
-        let node = node.filter(|_| is_pinned).and_then(|index| cluster.nodes.get(index));
-        let node = node.map(|node| node.name.value.clone());
+    for (uid, pod, node_index) in controllers.chain(brokers) {
+        // A Pod that is not pinned can run anywhere, so `None` stands for every node.
+        let pinned_node = if is_pinned { node_index.and_then(|index| cluster.nodes.get(index)) } else { None };
+        let node = pinned_node.map(|node| node.name.value.clone());
         let directory = shell_quote(&naming::node_directory(&persistence.path, &cluster.release.namespace, &pod));
         let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
@@ -206,6 +208,8 @@ fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
         Localized("Create the TLS Secret for {} if it does not exist", "创建 {} 的证书 Secret（若尚不存在）");
     let uses_cert_manager = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
-    let make = || prerequisite_step(description, &[&ingress.host], certificate_command(namespace, secret));
-    (!uses_cert_manager && !secret.is_empty()).then(make)
+    if uses_cert_manager || secret.is_empty() {
+        return None;
+    }
+    Some(prerequisite_step(description, &[&ingress.host], certificate_command(namespace, secret)))
 }

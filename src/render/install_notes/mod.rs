@@ -80,13 +80,10 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
         let mut steps = before::prerequisite_steps(cluster);
         let (apply, verify): (Vec<Step>, Vec<Step>) =
             tool_steps.into_iter().partition(|step| step.phase == Phase::Apply);
-        steps.extend(
-            apply
-                .into_iter()
-                .chain(after::load_balancer_address_step(cluster))
-                .chain(verify)
-                .chain(after::first_use_steps(cluster)),
-        );
+        steps.extend(apply);
+        steps.extend(after::load_balancer_address_step(cluster));
+        steps.extend(verify);
+        steps.extend(after::first_use_steps(cluster));
         InstallMethod { word: id, title, steps }
     };
     methods.map(method).into()

@@ -38,6 +38,7 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::prerequisite_steps(cluster);
+    // The render command starts with the program, such as `rmq` or a path to it.
     let program = invocation.render.split_once(" render").map_or("rmq", |(program, _)| program);
     steps.extend(tool_steps.into_iter().chain(after::status_step(cluster, program)));
     steps.extend(after::load_balancer_address_step(cluster).into_iter().chain(after::first_use_steps(cluster)));
@@ -51,17 +52,20 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
 
 /// Formats a step as a numbered description with indented commands. Translates the "every node" label before a command.
 fn format_numbered_step(number: usize, step: &Step, language: Language) -> String {
-    let format_line = |line| match str::strip_prefix(line, EVERY_NODE.text(Language::English)) {
-        Some(command) => ["\n   ", EVERY_NODE.text(language), command],
-        None => ["\n   ", "", line],
-    };
-    let lines: String = step.text.lines().flat_map(format_line).collect();
+    let mut lines = String::new();
+    for line in step.text.lines() {
+        lines.push_str("\n   ");
+        match line.strip_prefix(EVERY_NODE.text(Language::English)) {
+            Some(command) => lines.extend([EVERY_NODE.text(language), command]),
+            None => lines.push_str(line),
+        }
+    }
     let colon = if lines.is_empty() { "" } else { Localized(":", "：").text(language) };
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
 }
 
 fn cluster_summary(cluster: &Cluster, language: Language) -> String {
-    let brokers = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
+    let broker_count = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
     let description = match *cluster.mode {
         Mode::Controller | Mode::Replicated => {
             Localized("{} brokers in {} replicated group(s)", "{} 个 Broker（{} 组，有副本）")
@@ -69,7 +73,7 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
         Mode::Dledger => Localized("{} brokers in {} Raft group(s)", "{} 个 Broker（{} 个 Raft 组）"),
         Mode::Standalone => Localized("{} broker(s) without replication", "{} 个 Broker（无副本）"),
     };
-    let brokers = description.format(language, &[&brokers, &cluster.groups.len().to_string()]);
+    let brokers = description.format(language, &[&broker_count, &cluster.groups.len().to_string()]);
     let servers = cluster.name_servers.replicas.to_string();
     let summary = Localized(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
@@ -80,13 +84,16 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
 
 /// Returns the line with the gRPC endpoints, if there are any.
 fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
-    let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
     // For gRPC clients, the field `name_servers` holds the proxy endpoints.
-    let inside = inside.name_servers.first()?;
-    let outside = outside.name_servers.first();
-    let outside = outside.map(|server| Localized(", external: {}", "，集群外：{}").format(language, &[server]));
+    let internal_endpoints = access.reach_by_grpc(Position::SameNamespace).name_servers;
+    let external_endpoints = access.reach_by_grpc(Position::Outside).name_servers;
+    let internal_endpoint = internal_endpoints.first()?;
+    let external_suffix = match external_endpoints.first() {
+        Some(endpoint) => Localized(", external: {}", "，集群外：{}").format(language, &[endpoint]),
+        None => String::new(),
+    };
     let line = Localized("gRPC clients: {}{}\n", "gRPC 客户端：{}{}\n");
-    Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
+    Some(line.format(language, &[internal_endpoint, &external_suffix]))
 }
 
 /// Returns the lines that list the addresses for in-cluster and external clients, and any names that must resolve.

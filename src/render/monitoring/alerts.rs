@@ -116,9 +116,10 @@ fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &Br
 /// replicated as configured.
 fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     let responses = "rocketmq_rpc_latency_milliseconds_count";
-    let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
+    let error_matchers = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
                    flush_slave_timeout|slave_not_available|flush_disk_timeout\"";
-    let (rejected, sent) = (queries.rate(responses, rejected), queries.rate(responses, "request_code=~\"send_.*\""));
+    let rejected = queries.rate(responses, error_matchers);
+    let sent = queries.rate(responses, "request_code=~\"send_.*\"");
     Alert {
         name: "RocketMQSendsRefused",
         severity: "critical",
@@ -145,16 +146,16 @@ const ALERT_MARGIN_PERCENT: u32 = 5;
 ///
 /// Returns `None` for `hostPath` and `emptyDir` volumes, because the kubelet reports volume metrics only for PVCs.
 pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
-    let persistence_type = cluster.brokers.persistence.r#type;
-    let claims = naming::claim(
-        CLAIM_TEMPLATE_NAME,
-        &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)),
-    );
-    let claims = format!("namespace=\"{}\", persistentvolumeclaim=~\"{claims}\"", cluster.release.namespace);
-    let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{claims}}}");
+    let has_pvcs = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
+    if !has_pvcs {
+        return None;
+    }
+    let pod_pattern = format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0));
+    let pvc_pattern = naming::claim(CLAIM_TEMPLATE_NAME, &pod_pattern);
+    let matchers = format!("namespace=\"{}\", persistentvolumeclaim=~\"{pvc_pattern}\"", cluster.release.namespace);
+    let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{matchers}}}");
     let (used, free) = (bytes("used"), bytes("available"));
-    let has_pvcs = matches!(persistence_type, PersistenceType::Claim | PersistenceType::Local);
-    has_pvcs.then(|| format!("{used}\n/ ({used} + {free})"))
+    Some(format!("{used}\n/ ({used} + {free})"))
 }
 
 fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
@@ -207,9 +208,10 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = queries.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
-    let seconds = format::seconds(delay)?;
+    let delay_seconds = format::seconds(delay)?;
     // A consumer group counts if its series existed for longer than `delay`. The alert looks back one hour further.
-    let (scrapes, lookback_seconds) = (seconds / interval, seconds.saturating_add(3600));
+    let scrapes = delay_seconds / interval;
+    let lookback_seconds = delay_seconds.saturating_add(3600);
     Some(Alert {
         name: "RocketMQConsumersGone",
         severity: "critical",

@@ -114,14 +114,15 @@ fn stat_panels(queries: &QueryBuilder) -> Vec<Panel> {
 }
 
 fn message_panels(queries: &QueryBuilder) -> Vec<Panel> {
-    let [produced, consumed] = message_rate_queries(queries).map(|rate| format!("({rate})"));
-    let produced = format!("topk(10, sum by (topic) {produced})");
-    let consumed = format!("topk(10, sum by (consumer_group) {consumed})");
-    let lag = |name| {
-        let lag = queries.select(name, "is_system=\"false\"");
+    let [produce_rate, consume_rate] = message_rate_queries(queries);
+    let produced = format!("topk(10, sum by (topic) ({produce_rate}))");
+    let consumed = format!("topk(10, sum by (consumer_group) ({consume_rate}))");
+    let lag_query = |metric| {
+        let lag = queries.select(metric, "is_system=\"false\"");
         format!("max by (consumer_group, topic) ({lag} and on (pod) ({}))", queries.masters_query(""))
     };
-    let (oldest, count) = (lag("rocketmq_consumer_lag_latency_milliseconds"), lag("rocketmq_consumer_lag_messages"));
+    let lag_time = lag_query("rocketmq_consumer_lag_latency_milliseconds");
+    let lag_messages = lag_query("rocketmq_consumer_lag_messages");
     let legend = "{{consumer_group}} {{topic}}";
     vec![
         graph_panel("Messages produced, by topic", "生产消息，按主题", "cps", produced, "{{topic}}"),
@@ -132,8 +133,8 @@ fn message_panels(queries: &QueryBuilder) -> Vec<Panel> {
             consumed,
             "{{consumer_group}}",
         ),
-        graph_panel("Consumer lag (time)", "消费延迟", "ms", oldest, legend),
-        graph_panel("Consumer lag (messages)", "消息堆积量", "short", count, legend),
+        graph_panel("Consumer lag (time)", "消费延迟", "ms", lag_time, legend),
+        graph_panel("Consumer lag (messages)", "消息堆积量", "short", lag_messages, legend),
     ]
 }
 

@@ -20,9 +20,13 @@ pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
     // therefore also require evidence of deletion: the oldest message became younger, or the disk is filling up.
     let mut is_deleting = format!("resets({oldest}[6h]) > 0");
     if let Some(usage) = disk_usage_query(cluster) {
-        let (usage, percent) = (usage.replace('\n', " "), retention.limit_percent - FILLING_MARGIN_PERCENT);
-        let pod_of_claim = format!("\"pod\", \"$1\", \"persistentvolumeclaim\", \"{CLAIM_TEMPLATE_NAME}-(.*)\"");
-        is_deleting.extend(["\n  or ", &format!("label_replace({usage} > 0.{percent}, {pod_of_claim})")]);
+        let usage = usage.replace('\n', " ");
+        let filling_percent = retention.limit_percent - FILLING_MARGIN_PERCENT;
+        // Volume metrics name only the PVC. These `label_replace` arguments derive the label `pod` from that name.
+        let pod_from_pvc = format!("\"pod\", \"$1\", \"persistentvolumeclaim\", \"{CLAIM_TEMPLATE_NAME}-(.*)\"");
+        let is_filling_up = format!("label_replace({usage} > 0.{filling_percent}, {pod_from_pvc})");
+        is_deleting.push_str("\n  or ");
+        is_deleting.push_str(&is_filling_up);
     }
     [
         unconsumed_near_deletion_alert(cluster, queries, &oldest, &is_deleting),

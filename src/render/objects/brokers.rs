@@ -59,9 +59,10 @@ fn render_group(
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum_annotation(&files);
-    // The line is added after the checksum, so that a change to it restarts no broker. Broker configs come first.
+    // This line is added only after the checksum is computed, so that a change to it restarts no broker.
     if let Some(line) = broker_config::deletion_batch_line(cluster) {
-        files.iter_mut().take(group.members.len()).for_each(|file| file.text.push_str(&line));
+        let broker_configs = files.iter_mut().take(group.members.len());
+        broker_configs.for_each(|file| file.text.push_str(&line));
     }
     files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
@@ -129,15 +130,18 @@ fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType
 /// always listed.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
-    let has_shared_port = !cluster.external.exposure.has_port_per_replica() || replication.is_none();
-    let broker = if has_shared_port { group.members.first() } else { None };
-    broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(replication).collect()
+    let is_standalone = replication.is_none();
+    let lists_main_port = is_standalone || !cluster.external.exposure.has_port_per_replica();
+    let member = if lists_main_port { group.members.first() } else { None };
+    let main_port = member.map(|member| ("broker".to_owned(), member.port));
+    main_port.into_iter().chain(replication).collect()
 }
 
 /// Returns the name and number of the replication or Raft port.
 fn replication_port(group: &BrokerGroup) -> Option<Port> {
     let (listener, port) = group.copy_port()?;
-    Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
+    let name = if listener == Listener::Raft { "raft" } else { "replication" };
+    Some((name.to_owned(), port))
 }
 
 /// Returns a broker group's StatefulSet. `checksum` is the Pod annotation that restarts brokers on a config change.

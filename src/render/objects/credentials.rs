@@ -67,22 +67,25 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     if mount(cluster, role).is_none() {
         return Credentials::default();
     }
-    let config = merges_config_with_secret(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
-    let mounts = config
+    let config_mount = merges_config_with_secret(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
+    let mounts = config_mount
         .into_iter()
         .chain([
             pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR),
             pod::writable_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR),
         ])
         .collect();
-    let config_secret = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
+    let config_secret = &cluster.brokers.config_secret;
+    let has_config_secret = role == Role::Broker && !config_secret.is_empty();
+    let config_source = has_config_secret.then(|| secret_projection(config_secret, "", &[CONFIG_SECRET_KEY]));
     let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(acl, role));
-    let sources = acl_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_SECRET_KEY])));
-    let scripts = [(cluster.acl.is_some(), CREDENTIALS_SCRIPT), (config_secret.is_some(), CONFIG_SCRIPT)];
-    let text: String = scripts.iter().filter(|(is_needed, _)| *is_needed).map(|(_, script)| *script).collect();
+    let sources = acl_sources.chain(config_source);
+    let acl_script = if cluster.acl.is_some() { CREDENTIALS_SCRIPT } else { "" };
+    let config_script = if has_config_secret { CONFIG_SCRIPT } else { "" };
+    let script = [acl_script, config_script].concat();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
     Credentials {
-        init_container: Some(pod::script_container(cluster, CREDENTIALS_VOLUME, &text, Env::default(), mounts)),
+        init_container: Some(pod::script_container(cluster, CREDENTIALS_VOLUME, &script, Env::default(), mounts)),
         volumes: vec![
             mapping([("name", SECRETS_VOLUME.into()), ("projected", mapping([("sources", sequence(sources))]))]),
             mapping([("name", CREDENTIALS_VOLUME.into()), ("emptyDir", in_memory)]),
@@ -144,6 +147,7 @@ fn write_permissions(
     };
     let default_permission = rules.iter().find(|rule| resource(rule) == "*").map_or("DENY", permission);
     let _ = writeln!(text, "  {default_key}: {default_permission}");
+    // The resource is empty if the rule is for the other resource type.
     let mut explicit_rules = rules.iter().filter(|rule| !["", "*"].contains(&resource(rule).as_str())).peekable();
     if explicit_rules.peek().is_some() {
         let _ = writeln!(text, "  {list_key}:");

@@ -23,16 +23,16 @@ pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Ob
 /// By default, an unready Pod blocks a drain unless all other Pods are ready. If the unready Pod is the component's
 /// only Pod, it always blocks the drain.
 fn can_always_evict_unready(cluster: &Cluster, component: Component) -> bool {
-    let runs_controller = match component {
+    // An unready controller is not part of the quorum, so evicting it is safe as long as its Raft log is on a PVC.
+    let has_pvcs = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
+    match component {
         // An unready replica may be catching up, or may hold the only copy of the latest messages. Under load, all
         // replicas may also be unready at once. A single-replica group has nothing to protect: its broker can be
         // evicted even when ready.
-        Component::Broker(_) => return *cluster.brokers.replicas == 1,
-        Component::Part(Role::NameServer) => cluster.has_embedded_controllers(),
-        component => component == Component::Part(Role::Controller),
-    };
-    // Name servers and proxies are stateless. An unready controller is not part of the quorum, so evicting it is safe
-    // as long as its Raft log is on a PVC.
-    let has_pvcs = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
-    !runs_controller || has_pvcs
+        Component::Broker(_) => *cluster.brokers.replicas == 1,
+        Component::Part(Role::Controller) => has_pvcs,
+        Component::Part(Role::NameServer) if cluster.has_embedded_controllers() => has_pvcs,
+        // Name servers and proxies are stateless.
+        Component::Part(_) | Component::Shared => true,
+    }
 }

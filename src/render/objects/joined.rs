@@ -71,10 +71,14 @@ pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
     if !has_broker_groups_script(cluster, role) {
         return Vec::new();
     }
-    let names = [Some(SCRIPT_NAME), joins_other_cluster(cluster).then_some(OLD_CLUSTER_ALIAS)];
-    let script =
+    let script_as =
         |name: &str| pod::file_mount(SCRIPTS_VOLUME, format!("{}/bin/{name}", cluster.image.home), SCRIPT_NAME);
-    names.into_iter().flatten().map(script).chain(credentials::account_mount(cluster)).collect()
+    let mut mounts = vec![script_as(SCRIPT_NAME)];
+    if joins_other_cluster(cluster) {
+        mounts.push(script_as(OLD_CLUSTER_ALIAS));
+    }
+    mounts.extend(credentials::account_mount(cluster));
+    mounts
 }
 
 /// Returns true if a role's Pods get the `broker-groups` script. Only a toolbox with the Java agent can run it.

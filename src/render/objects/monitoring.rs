@@ -69,8 +69,8 @@ fn alert_rule_context(release: &Release, alert: Alert) -> Value {
 }
 
 fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
-    let (name, value) = DASHBOARD_LABEL;
-    let mut labels = StringMap::from([(name.to_owned(), value.to_owned())]);
+    let (label_key, label_value) = DASHBOARD_LABEL;
+    let mut labels = StringMap::from([(label_key.to_owned(), label_value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
     let file =

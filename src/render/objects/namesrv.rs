@@ -59,11 +59,10 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
             extra_context,
         ))?;
     }
-    for volume in embedded_controllers(cluster)
-        .iter()
-        .flat_map(|controllers| controllers::local_volumes(cluster, COMPONENT, controllers))
-    {
-        renderer.emit(volume)?;
+    if let Some(controllers) = embedded_controllers(cluster) {
+        for volume in controllers::local_volumes(cluster, COMPONENT, controllers) {
+            renderer.emit(volume)?;
+        }
     }
     renderer.emit(stateful_set(cluster, name.clone(), checksum))?;
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
@@ -134,19 +133,20 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object 
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     let args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
-    let (file, env) = match embedded_controllers(cluster) {
-        None => (CONFIG_FILE, Env::default()),
-        Some(_) => (POD_CONFIG_FILE, Env::pod_identity()),
-    };
+    let has_controller = embedded_controllers(cluster).is_some();
+    let (file, env) =
+        if has_controller { (POD_CONFIG_FILE, Env::pod_identity()) } else { (CONFIG_FILE, Env::default()) };
     let config = format!("{CONFIG_DIR}/{file}");
     let port = u32::from(*cluster.name_servers.port);
-    let metrics = embedded_controllers(cluster).and_then(|_| BuiltinMetrics::for_controllers(cluster).port());
+    let metrics_port = if has_controller { BuiltinMetrics::for_controllers(cluster).port() } else { None };
+    let probes = if has_controller {
+        (controllers::probe_handlers(port), &controllers::PROBE_TIMINGS)
+    } else {
+        (ProbeHandlers::tcp(port), &PROBE_TIMINGS)
+    };
     ContainerSettings {
-        ports: ports(cluster).into_iter().chain(metrics).collect(),
-        probes: Some(match embedded_controllers(cluster) {
-            None => (ProbeHandlers::tcp(port), &PROBE_TIMINGS),
-            Some(_) => (controllers::probe_handlers(port), &controllers::PROBE_TIMINGS),
-        }),
+        ports: ports(cluster).into_iter().chain(metrics_port).collect(),
+        probes: Some(probes),
         ..java::server_container(cluster, args, config, env)
     }
 }

@@ -88,21 +88,23 @@ pub(super) fn service(
 /// Returns the load balancer fields of a Service's `spec`, and adds the load balancer annotations to `meta`.
 fn load_balancer_spec(external: &External, meta: &mut Metadata) -> yaml::Value {
     let settings = &external.load_balancer;
-    let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());
+    let domain = &external.domain.value;
     // If the user sets one of the two annotations, its value is used for both.
-    let explicit = HOSTNAME_ANNOTATIONS.iter().find_map(|name| settings.annotations.get(*name)).cloned();
-    if let Some(host) = explicit.or_else(|| domain.map(|domain| naming::external_name(&meta.name, domain))) {
+    let explicit_host = HOSTNAME_ANNOTATIONS.iter().find_map(|name| settings.annotations.get(*name)).cloned();
+    let derived_host = || (!domain.is_empty()).then(|| naming::external_name(&meta.name, domain));
+    if let Some(host) = explicit_host.or_else(derived_host) {
         meta.annotations.extend(HOSTNAME_ANNOTATIONS.map(|name| (name.to_owned(), host.clone())));
     }
     meta.annotations.extend(settings.annotations.clone());
     let address = settings.addresses.get(&meta.name).filter(|address| address.parse::<Ipv4Addr>().is_ok());
-    let policy = Some(settings.traffic_policy).filter(|policy| *policy != TrafficPolicy::Cluster);
+    // `Cluster` is the default of Kubernetes, and is omitted.
+    let policy = if settings.traffic_policy == TrafficPolicy::Cluster { "" } else { settings.traffic_policy.as_str() };
     let ranges = sequence(settings.source_ranges.iter().map(|range| range.as_str().into()));
     mapping([
         ("loadBalancerClass", text_or_null(&settings.class)),
         ("loadBalancerIP", text_or_null(address.map_or("", String::as_str))),
         ("loadBalancerSourceRanges", if settings.source_ranges.is_empty() { yaml::Value::Null } else { ranges }),
-        ("externalTrafficPolicy", text_or_null(policy.map_or("", TrafficPolicy::as_str))),
+        ("externalTrafficPolicy", text_or_null(policy)),
     ])
 }
 

@@ -28,7 +28,8 @@ pub(super) fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Va
 pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml::Value> {
     let zones = process.workload.zones.as_ref()?;
     // During a rolling update of a Deployment, only the new Pods count. Otherwise they can end up in one zone.
-    let revision_label = if process.role == Role::Proxy { Some("pod-template-hash".into()) } else { None };
+    let match_label_keys =
+        (process.role == Role::Proxy).then(|| ("matchLabelKeys", sequence(["pod-template-hash".into()])));
     let fields = [
         ("maxSkew", yaml::Value::Int(1)),
         ("minDomains", i64::from(zones.value).into()),
@@ -36,7 +37,7 @@ pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml
         ("whenUnsatisfiable", "DoNotSchedule".into()),
         ("labelSelector", label_selector(selector)),
     ];
-    Some(mapping(fields.into_iter().chain(revision_label.map(|label| ("matchLabelKeys", sequence([label]))))))
+    Some(mapping(fields.into_iter().chain(match_label_keys)))
 }
 
 fn label_selector(labels: StringMap) -> yaml::Value {

@@ -6,7 +6,7 @@ use minijinja::{Value, context};
 
 use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
-use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings, exec_action, probe};
+use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
 use super::{agent, credentials, joined, placement, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
@@ -136,15 +136,13 @@ pub(super) struct ContainerSettings {
 pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
-    // `timing` and `handler` select one of the three probes.
-    let build_probe = |timing: fn(&ProbeTimings) -> ProbeTiming,
-                       handler: fn(&ProbeHandlers) -> &ProbeHandler,
-                       overrides: Option<&Node>| {
-        let merged = settings
-            .probes
-            .as_ref()
-            .map(|(probe_handlers, timings)| probe(handler(probe_handlers), timing(timings), overrides));
-        subtree(merged.unwrap_or(yaml::Value::Null))
+    let (startup, liveness, readiness) = match &settings.probes {
+        Some((handlers, timings)) => (
+            probe(&handlers.startup, timings.startup, overrides.map(|probes| &probes.startup)),
+            probe(&handlers.liveness, timings.liveness, overrides.map(|probes| &probes.liveness)),
+            probe(&handlers.readiness, timings.readiness, overrides.map(|probes| &probes.readiness)),
+        ),
+        None => (yaml::Value::Null, yaml::Value::Null, yaml::Value::Null),
     };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
@@ -160,9 +158,9 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
         args => escaped_arguments(&settings.args),
         env => settings.env.into_value(cluster, &workload.extra_env),
         ports => container_ports(settings.ports),
-        startup_probe => build_probe(|all| all.startup, |all| &all.startup, overrides.map(|all| &all.startup)),
-        liveness_probe => build_probe(|all| all.liveness, |all| &all.liveness, overrides.map(|all| &all.liveness)),
-        readiness_probe => build_probe(|all| all.readiness, |all| &all.readiness, overrides.map(|all| &all.readiness)),
+        startup_probe => subtree(startup),
+        liveness_probe => subtree(liveness),
+        readiness_probe => subtree(readiness),
         lifecycle => subtree(pre_stop),
         resources => resources(&process.memory.resources),
         extra_mounts => subtree(sequence(mounts.chain(agent::main_container_mount(cluster, process.role)))),
@@ -233,15 +231,20 @@ fn escaped_arguments(arguments: &[String]) -> Value {
 ///
 /// The variable reference `$(NAME)` and its escaped form `$$(NAME)` are left unchanged.
 fn escape_dollars(text: &str) -> String {
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
-    while let Some((before, after)) = rest.find("$$").and_then(|start| rest.split_at_checked(start)) {
-        let next = after.trim_start_matches('$');
-        let dollars = after.strip_suffix(next).unwrap_or_default();
+    let mut escaped = String::with_capacity(text.len());
+    let mut rest = text;
+    while let Some(start) = rest.find("$$") {
+        let (before, from_dollars) = rest.split_at(start);
+        let after = from_dollars.trim_start_matches('$');
+        let dollars = from_dollars.strip_suffix(after).unwrap_or_default();
+        escaped.extend([before, dollars]);
         // Double the run of dollar signs, unless it starts a variable reference.
-        out.extend([before, dollars, if next.starts_with('(') { "" } else { dollars }]);
-        rest = next;
+        if !after.starts_with('(') {
+            escaped.push_str(dollars);
+        }
+        rest = after;
     }
-    out + rest
+    escaped + rest
 }
 
 /// Returns a list of Kubernetes objects as the user wrote them.

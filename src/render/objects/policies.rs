@@ -39,12 +39,13 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
     let policies =
         name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
-    policies.into_iter().try_for_each(|(component, name, ports)| {
+    for (component, name, ports) in policies {
         let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
         let extra_context =
             context! { selector => string_map_subtree(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
-        renderer.emit(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context))
-    })
+        renderer.emit(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context))?;
+    }
+    Ok(())
 }
 
 /// Returns the NetworkPolicy settings for a role. `policy_name` derives the policy's name from the release name.
@@ -66,32 +67,37 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     if cluster.has_embedded_controllers() {
         name_server_ports.extend(controller_ports(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
-    let dedicated = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
-    let dedicated = dedicated.map(|_| controller_ports(&[Role::Controller, Role::Broker, Role::Toolbox]));
-    [policy(cluster, Role::NameServer, naming::name_servers, name_server_ports)]
-        .into_iter()
-        .chain(dedicated.map(|ports| policy(cluster, Role::Controller, naming::controllers, ports)))
-        .collect()
+    let mut policies = vec![policy(cluster, Role::NameServer, naming::name_servers, name_server_ports)];
+    let has_dedicated_controllers =
+        cluster.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some());
+    if has_dedicated_controllers {
+        let ports = controller_ports(&[Role::Controller, Role::Broker, Role::Toolbox]);
+        policies.push(policy(cluster, Role::Controller, naming::controllers, ports));
+    }
+    policies
 }
 
 /// Returns the policies for the proxies, RocketMQ Dashboard, the exporter and the toolbox.
 fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     let mut policies: Vec<Policy> = Vec::new();
-    policies.extend(cluster.proxies.iter().map(|proxies| {
+    if let Some(proxies) = &cluster.proxies {
         let clients = [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), IngressPeer::Anywhere));
         let metrics = BuiltinMetrics::new(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
-        policy(cluster, Role::Proxy, naming::proxies, clients.into_iter().chain(metrics).collect())
-    }));
-    policies.extend(cluster.console.iter().map(|console| {
+        policies.push(policy(cluster, Role::Proxy, naming::proxies, clients.into_iter().chain(metrics).collect()));
+    }
+    if let Some(console) = &cluster.console {
         // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
         let from = if console.is_outside() { IngressPeer::Anywhere } else { IngressPeer::AllPods };
-        policy(cluster, Role::Console, naming::console, vec![(u32::from(console.port), from)])
-    }));
+        policies.push(policy(cluster, Role::Console, naming::console, vec![(u32::from(console.port), from)]));
+    }
     if let Metrics::Exporter(exporter) = &cluster.metrics {
         let ports = vec![(u32::from(exporter.port), IngressPeer::AllPods)];
         policies.push(policy(cluster, Role::Exporter, naming::exporter, ports));
     }
-    policies.extend(cluster.toolbox.iter().map(|_| policy(cluster, Role::Toolbox, naming::toolbox, Vec::new())));
+    if cluster.toolbox.is_some() {
+        // A policy without ports denies all incoming connections.
+        policies.push(policy(cluster, Role::Toolbox, naming::toolbox, Vec::new()));
+    }
     policies
 }
 

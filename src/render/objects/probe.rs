@@ -64,14 +64,17 @@ impl ProbeHandlers {
 ///
 /// A handler in the overrides replaces the default one, because the API server rejects a probe with two handlers.
 pub(super) fn probe(handler: &ProbeHandler, timing: ProbeTiming, overrides: Option<&Node>) -> yaml::Value {
-    let overridden = |name: &&str| overrides.and_then(|overrides| overrides.get(name));
-    let is_replaced = HANDLER_FIELDS.iter().filter_map(overridden).any(|handler| handler.value != yaml::Value::Null);
+    let is_set_by_user = |field: &&str| {
+        let user_handler = overrides.and_then(|overrides| overrides.get(field));
+        user_handler.is_some_and(|node| node.value != yaml::Value::Null)
+    };
+    let has_user_handler = HANDLER_FIELDS.iter().any(is_set_by_user);
     let (name, action) = match handler {
         ProbeHandler::Port(port) => ("tcpSocket", mapping([("port", yaml::Value::Int(i64::from(*port)))])),
         ProbeHandler::Command(command) => ("exec", exec_action(command)),
     };
     let defaults = mapping([
-        (name, if is_replaced { yaml::Value::Null } else { action }),
+        (name, if has_user_handler { yaml::Value::Null } else { action }),
         ("periodSeconds", yaml::Value::Int(timing.period)),
         ("timeoutSeconds", yaml::Value::Int(timing.timeout)),
         ("failureThreshold", yaml::Value::Int(timing.failure_threshold)),

@@ -70,12 +70,9 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
             settings.extend(ACL_SETTINGS.iter().map(|(key, value)| ((*key).to_owned(), (*value).into())));
         }
         settings.extend(tls::proxy_settings(cluster));
-        settings.extend(
-            cluster
-                .brokers
-                .config_number(MAX_MESSAGE_SIZE_KEY)
-                .map(|bytes| (MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into())),
-        );
+        if let Some(bytes) = cluster.brokers.config_number(MAX_MESSAGE_SIZE_KEY) {
+            settings.insert(MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into());
+        }
     }
     for (key, value) in BuiltinMetrics::new(cluster).settings() {
         // The port must be a JSON number; the other settings stay strings.
@@ -99,14 +96,15 @@ const ACL_SETTINGS: [(&str, &str); 6] = [
 ];
 
 fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
-    let node_port = |port: Option<u16>| subtree(port_or_null(port));
+    let grpc_node_port = proxies.node_port.as_ref().map(|port| **port);
+    // The remoting node port equals the listen port.
+    let remoting_node_port = grpc_node_port.is_some().then_some(*proxies.remoting_port);
     let extra_context = context! {
         selector => string_map_subtree(selector(cluster, COMPONENT)),
         grpc => ports::PROXY_GRPC,
-        grpc_on_nodes => node_port(proxies.node_port.as_ref().map(|port| **port)),
+        grpc_on_nodes => subtree(port_or_null(grpc_node_port)),
         remoting => *proxies.remoting_port,
-        // The `_on_nodes` values are node ports. The remoting node port equals the listen port.
-        remoting_on_nodes => node_port(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
+        remoting_on_nodes => subtree(port_or_null(remoting_node_port)),
     };
     let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
     network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra_context)

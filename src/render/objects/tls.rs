@@ -99,6 +99,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
 
 /// Returns the certificate volume. The kubelet propagates an updated Secret within a minute or two.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let secret = mapping([("secretName", cluster.tls.as_ref()?.secret.as_str().into())]);
+    let tls = cluster.tls.as_ref()?;
+    let secret = mapping([("secretName", tls.secret.as_str().into())]);
     is_server(role).then(|| mapping([("name", VOLUME.into()), ("secret", secret)]))
 }

@@ -63,12 +63,17 @@ static ENTRIES: LazyLock<Vec<ReasonEntry>> = LazyLock::new(|| {
     let (mut entries, mut templates) = (Vec::new(), "");
     let mut lines = include_str!("reasons.txt").lines();
     while let Some(line) = lines.next() {
-        templates = line.strip_prefix("in ").unwrap_or(templates);
-        let Some(position) = line.strip_prefix("at ") else { continue };
-        let (position, rule) =
-            position.split_once(' ').map_or((position, None), |(position, rule)| (position, Some(rule)));
+        if let Some(selected) = line.strip_prefix("in ") {
+            templates = selected;
+        }
+        let Some(header) = line.strip_prefix("at ") else { continue };
+        let (position, rule) = match header.split_once(' ') {
+            Some((position, rule)) => (position, Some(rule)),
+            None => (header, None),
+        };
         let anchor = if position.ends_with('=') { Anchor::Line(position) } else { Anchor::Field(position) };
-        let [text, text_zh] = [lines.next(), lines.next()].map(Option::unwrap_or_default);
+        let text = lines.next().unwrap_or_default();
+        let text_zh = lines.next().unwrap_or_default();
         let is_raft_only = templates.ends_with(" raft");
         entries.push(ReasonEntry { templates, is_raft_only, reason: Reason { at: anchor, text, text_zh, rule } });
     }
@@ -96,7 +101,7 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
             Anchor::Field(field) => key_range(&tree, field),
             Anchor::Line(start) => line_range(&object.text, start),
         };
-        Some(Annotation { range: range?, reason })
+        range.map(|range| Annotation { range, reason })
     };
     // Both the Service and the StatefulSet of DLedger brokers declare this port.
     let is_raft = object.text.contains("name: raft\n");
@@ -111,23 +116,39 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
 /// Returns the byte range of the key at the path `field`, such as `spec.ports[0].name`. For a list item, returns the
 /// item's range.
 fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
-    let (mut path, mut rest) = (FieldPath::root(), field);
-    while !rest.is_empty() {
-        // The next step is either `[INDEX]`, `[KEY]`, or a key up to the next `.` or `[`.
-        let bracketed = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
-        let (step, after) = bracketed.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
-        match step.parse() {
-            Ok(index) if bracketed.is_some() => path.push_index(index),
-            _ => path.push_key(step),
-        }
-        rest = after.strip_prefix('.').unwrap_or(after);
-    }
+    let mut path = parse_field_path(field);
     let node = tree.at(&path)?;
-    let key = match path.pop()? {
-        Step::Key(name) => tree.at(&path)?.as_mapping()?.get(&name)?.key_location,
+    let last_step = path.pop()?;
+    let key_location = match last_step {
+        Step::Key(name) => {
+            let parent = tree.at(&path).and_then(Node::as_mapping)?;
+            parent.get(&name)?.key_location
+        }
         Step::Index(_) => None,
     };
-    key.or(node.location).map(|location| location.span.range())
+    key_location.or(node.location).map(|location| location.span.range())
+}
+
+/// Parses a path in the API server's notation. Each step is `[INDEX]`, `[KEY]`, or a key up to the next `.` or `[`.
+fn parse_field_path(field: &str) -> FieldPath {
+    let mut path = FieldPath::root();
+    let mut rest = field;
+    while !rest.is_empty() {
+        let bracketed = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
+        let after_step = if let Some((step, after)) = bracketed {
+            match step.parse() {
+                Ok(index) => path.push_index(index),
+                Err(_) => path.push_key(step),
+            }
+            after
+        } else {
+            let (key, after) = rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len()));
+            path.push_key(key);
+            after
+        };
+        rest = after_step.strip_prefix('.').unwrap_or(after_step);
+    }
+    path
 }
 
 /// Returns the byte range of the first line that starts with `prefix`, excluding surrounding whitespace.

@@ -184,8 +184,11 @@ impl KeyDataLine {
 
     fn parse(line: &'static str) -> Option<Self> {
         let mut fields = line.splitn(4, '\t');
-        let (name, kind) = (fields.next()?, fields.next()?);
-        Some(Self { name, kind, versions: VersionRange::parse(fields.next()?), default: fields.next()? })
+        let name = fields.next()?;
+        let kind = fields.next()?;
+        let versions = VersionRange::parse(fields.next()?);
+        let default = fields.next()?;
+        Some(Self { name, versions, kind, default })
     }
 
     /// Returns the key that this line describes.
@@ -220,7 +223,8 @@ fn lower_bound(text: &str, name: &str) -> usize {
         let middle = low.midpoint(high);
         let start = text.get(..middle).and_then(|before| before.rfind('\n')).map_or(0, |newline| newline + 1);
         let line = text.get(start..).and_then(|rest| rest.split('\n').next()).unwrap_or_default();
-        match line.split('\t').next().unwrap_or_default().cmp(name) {
+        let key = line.split('\t').next().unwrap_or_default();
+        match key.cmp(name) {
             Ordering::Less => low = start + line.len() + 1,
             Ordering::Equal | Ordering::Greater => high = start,
         }

@@ -112,9 +112,11 @@ impl Table {
             return None;
         }
         let added_in = ranges.iter().filter_map(|range| range.first).find(|first| *first > self.version);
-        let last_supported = || ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max();
-        let removed_in = || next_table_version(last_supported()?);
-        added_in.map(Absence::Until).or_else(|| removed_in().map(Absence::Since))
+        if let Some(added_in) = added_in {
+            return Some(Absence::Until(added_in));
+        }
+        let last_supported = ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max()?;
+        next_table_version(last_supported).map(Absence::Since)
     }
 }
 
@@ -174,13 +176,18 @@ impl TableMatch {
 
 /// Returns the key table that applies to a version.
 pub fn for_version(version: Version) -> TableMatch {
-    let older = table_versions().rev().find(|known| *known <= version);
-    match (older, next_table_version(version)) {
-        (None, nearest) => TableMatch::TooOld { nearest: nearest.unwrap_or(version) },
-        (Some(known), _) if known == version => TableMatch::Exact(Table { version }),
-        (Some(known), None) if known.major == version.major => TableMatch::Newest(Table { version: known }),
-        (Some(nearest), None) => TableMatch::TooNew { nearest },
-        (Some(known), Some(newer)) => TableMatch::Older { table: Table { version: known }, newer },
+    let newer = next_table_version(version);
+    let Some(same_or_older) = table_versions().rev().find(|known| *known <= version) else {
+        return TableMatch::TooOld { nearest: newer.unwrap_or(version) };
+    };
+    let table = Table { version: same_or_older };
+    if same_or_older == version {
+        return TableMatch::Exact(table);
+    }
+    match newer {
+        Some(newer) => TableMatch::Older { table, newer },
+        None if same_or_older.major == version.major => TableMatch::Newest(table),
+        None => TableMatch::TooNew { nearest: same_or_older },
     }
 }
 
@@ -188,12 +195,15 @@ pub fn for_version(version: Version) -> TableMatch {
 pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = table_versions().collect();
     let has_key = |version: &Version| Table { version: *version }.key(file, name).is_some();
-    // A range that reaches the oldest or newest known version is open (`None`) at that end.
-    let bound = |version: Option<&Version>, end: Option<&Version>| if version == end { None } else { version.copied() };
-    all.chunk_by(|a, b| has_key(a) == has_key(b))
-        .filter(|run| run.iter().all(has_key))
-        .map(|run| VersionRange { first: bound(run.first(), all.first()), last: bound(run.last(), all.last()) })
-        .collect()
+    let to_range = |run: &[Version]| {
+        // A range that reaches the oldest or newest known version is open (`None`) at that end.
+        let first = if run.first() == all.first() { None } else { run.first().copied() };
+        let last = if run.last() == all.last() { None } else { run.last().copied() };
+        VersionRange { first, last }
+    };
+    // The versions of one run are consecutive, and either all have the key or all lack it.
+    let runs = all.chunk_by(|a, b| has_key(a) == has_key(b));
+    runs.filter(|run| run.iter().all(has_key)).map(to_range).collect()
 }
 
 fn next_table_version(version: Version) -> Option<Version> {
@@ -226,22 +236,16 @@ mod tests {
     }
 
     #[test]
-    fn data_files_are_sorted_for_binary_search() {
+    fn data_files_are_sorted_and_every_line_is_found() {
         for table in Table::all() {
             for file in [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy] {
                 for class in file.config_classes(table.version()) {
-                    assert!(
-                        KeyDataLine::parse_all(class.key_data_text()).is_sorted_by(|a, b| a.name <= b.name),
-                        "{class:?}"
-                    );
-                    assert_eq!(
-                        KeyDataLine::parse_all(class.key_data_text()).count(),
-                        class.key_data_text().lines().count(),
-                        "{class:?}"
-                    );
-                    for line in KeyDataLine::parse_all(class.key_data_text())
-                        .filter(|line| line.versions.contains(table.version()))
-                    {
+                    let text = class.key_data_text();
+                    let lines: Vec<KeyDataLine> = KeyDataLine::parse_all(text).collect();
+                    assert_eq!(lines.len(), text.lines().count(), "{class:?}");
+                    // The lookup is a binary search.
+                    assert!(lines.is_sorted_by(|a, b| a.name <= b.name), "{class:?}");
+                    for line in lines.iter().filter(|line| line.versions.contains(table.version())) {
                         assert!(table.key(file, line.name).is_some(), "{} {class:?}", line.name);
                     }
                 }

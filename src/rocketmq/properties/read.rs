@@ -76,13 +76,14 @@ fn parse_entry(text: &str, content: Range<usize>, lines_range: Range<usize>, lin
     let key_start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();
     let key_end = key_start + key_length(logical_line.get(key_start..).unwrap_or_default());
     let after_key = logical_line.get(key_end..).unwrap_or_default();
-    let rest = after_key.trim_start_matches(is_whitespace);
-    let rest = rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start_matches(is_whitespace);
-    let value_start = content.start + logical_line.len() - rest.len();
+    let from_separator = after_key.trim_start_matches(is_whitespace);
+    let after_separator = from_separator.strip_prefix(['=', ':']).unwrap_or(from_separator);
+    let raw_value = after_separator.trim_start_matches(is_whitespace);
+    let value_start = content.start + logical_line.len() - raw_value.len();
     let raw_value_range = value_start..content.end;
     Entry {
         key: unescape(logical_line.get(key_start..key_end).unwrap_or_default()),
-        value: unescape(rest),
+        value: unescape(raw_value),
         lines: lines_range,
         written: raw_value_range,
         line: line_number,
@@ -93,12 +94,12 @@ fn parse_entry(text: &str, content: Range<usize>, lines_range: Range<usize>, lin
 fn key_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (offset, character) in text.char_indices() {
-        match character {
-            _ if is_escaped => is_escaped = false,
-            '\\' => is_escaped = true,
-            '=' | ':' => return offset,
-            ch if is_whitespace(ch) => return offset,
-            _ => {}
+        if is_escaped {
+            is_escaped = false;
+        } else if character == '\\' {
+            is_escaped = true;
+        } else if matches!(character, '=' | ':') || is_whitespace(character) {
+            return offset;
         }
     }
     text.len()
@@ -110,9 +111,12 @@ fn unescape(text: &str) -> String {
     let mut units: Vec<u16> = Vec::with_capacity(text.len());
     let mut rest = text.chars();
     while let Some(character) = rest.next() {
-        let next = if character == '\\' { rest.next() } else { Some(character) };
-        match (character, next) {
-            ('\\', Some('u')) => {
+        if character != '\\' {
+            push_utf16(&mut units, character);
+            continue;
+        }
+        match rest.next() {
+            Some('u') => {
                 let digits: String = rest.clone().take(4).collect();
                 if let Ok(unit) = u16::from_str_radix(&digits, 16) {
                     units.push(unit);
@@ -120,11 +124,10 @@ fn unescape(text: &str) -> String {
                     rest.nth(3);
                 }
             }
-            ('\\', Some('\n' | '\r')) => rest = skip_continuation_indent(rest.as_str()),
-            ('\\', Some(escaped)) => push_utf16(&mut units, decode_escape(escaped)),
-            (_, Some(literal)) => push_utf16(&mut units, literal),
+            Some('\n' | '\r') => rest = skip_continuation_indent(rest.as_str()),
+            Some(escaped) => push_utf16(&mut units, decode_escape(escaped)),
             // A backslash at the end of the text is dropped.
-            (_, None) => {}
+            None => {}
         }
     }
     String::from_utf16_lossy(&units)

@@ -9,10 +9,13 @@ use crate::yaml::Node;
 /// Returns the table of RocketMQ config keys for the `version` in a values file, or else for the default version.
 pub(super) fn key_table_for_file(text: &str) -> Option<Table> {
     let version_text = top_level_value(text, "version");
+    if let Some(version) = version_text.and_then(Version::parse) {
+        return keys::for_version(version).table();
+    }
     let mode = values::mode_of(top_level_value(text, "mode"), version_text);
-    let default_version = values::default_at(mode, "version").map(Node::generated);
-    let version = version_text.and_then(Version::parse).or_else(|| Version::parse(default_version?.as_str()?))?;
-    keys::for_version(version).table()
+    let default = Node::generated(values::default_at(mode, "version")?);
+    let default_version = default.as_str().and_then(Version::parse)?;
+    keys::for_version(default_version).table()
 }
 
 /// Returns true if the path is `broker.config`.

@@ -41,19 +41,21 @@ pub struct Completions {
 
 /// Returns the completions at a byte offset, or `None` if there are none. The text need not be valid YAML.
 pub fn complete(text: &str, offset: usize) -> Option<Completions> {
-    let document = document_range_at(text, offset)?;
-    let (text, offset) = (text.get(document.clone())?, offset - document.start);
-    let context = cursor_context_at(text, offset)?;
-    let mut items = match &context.key {
-        None => complete_keys(text, &context),
-        Some(key) => complete_values(text, &context, key),
+    let document_range = document_range_at(text, offset)?;
+    let document_start = document_range.start;
+    let document = text.get(document_range)?;
+    let cursor = offset - document_start;
+    let context = cursor_context_at(document, cursor)?;
+    let mut candidates = match &context.key {
+        None => complete_keys(document, &context),
+        Some(key) => complete_values(document, &context, key),
     };
-    let typed_prefix = text.get(context.word_range.start..offset)?.to_ascii_lowercase();
-    items.retain(|item| item.label.to_ascii_lowercase().contains(&typed_prefix));
-    let is_prefix_match = |item: &Completion| item.label.to_ascii_lowercase().starts_with(&typed_prefix);
-    let (mut items, remaining): (Vec<_>, Vec<_>) = items.into_iter().partition(is_prefix_match);
-    items.extend(remaining);
-    let range = document.start + context.word_range.start..document.start + context.word_range.end;
+    let typed = document.get(context.word_range.start..cursor)?.to_ascii_lowercase();
+    candidates.retain(|item| item.label.to_ascii_lowercase().contains(&typed));
+    let is_prefix_match = |item: &Completion| item.label.to_ascii_lowercase().starts_with(&typed);
+    let (mut items, substring_matches): (Vec<_>, Vec<_>) = candidates.into_iter().partition(is_prefix_match);
+    items.extend(substring_matches);
+    let range = document_start + context.word_range.start..document_start + context.word_range.end;
     (!items.is_empty()).then_some(Completions { range, items })
 }
 

@@ -62,13 +62,16 @@ pub(super) fn key_at(text: &str, offset: usize) -> Option<(Vec<String>, Range<us
     let end = text.get(offset..)?.find('\n').map_or(text.len(), |length| offset + length);
     let line = Line::parse(text.get(line_start..end)?);
     let key = line.key?;
-    let range = line_start + line.column..line_start + line.column + line.key_len;
-    if !(range.start..=range.end).contains(&offset) {
+    let key_start = line_start + line.column;
+    let key_end = key_start + line.key_len;
+    // A cursor directly after the key still counts as being on the key.
+    if !(key_start..=key_end).contains(&offset) {
         return None;
     }
     let mut path = ancestor_keys(text, line_start, line);
     path.push(key.to_owned());
-    Some((strip_spec_prefix(text, path)?, range))
+    let path_in_values = strip_spec_prefix(text, path)?;
+    Some((path_in_values, key_start..key_end))
 }
 
 /// Returns true if the cursor is in a comment. `before_cursor` is the current line up to the cursor.
@@ -84,20 +87,24 @@ fn lines_above(text: &str, line_start: usize) -> impl Iterator<Item = Line<'_>> 
 /// Returns the ancestor keys of a line, from the root of the document.
 fn ancestor_keys(text: &str, line_start: usize, line: Line<'_>) -> Vec<String> {
     let mut path = Vec::new();
-    // Walk upwards. `column` is the indentation of the child whose parent is sought; for a list item, that of its dash.
-    let (mut column, mut is_item) = line.dash_column.map_or((line.column, false), |dash_column| (dash_column, true));
+    // Walk upwards. `child_column` is the indentation of the child whose parent is sought. For a list item, it is the
+    // indentation of the dash.
+    let mut child_column = line.dash_column.unwrap_or(line.column);
+    let mut is_child_list_item = line.dash_column.is_some();
     for above in lines_above(text, line_start) {
         let Some(key) = above.key else { continue };
+        let has_same_column = above.column == child_column;
         // A list item may have the same indentation as the list's key.
-        let is_key_of_unindented_list = is_item && above.column == column && above.dash_column.is_none();
-        if above.column < column || is_key_of_unindented_list {
+        let is_key_of_unindented_list = is_child_list_item && has_same_column && above.dash_column.is_none();
+        let is_parent = above.column < child_column || is_key_of_unindented_list;
+        // Such a line holds a sibling key. The search continues from the indentation of its dash.
+        let starts_enclosing_item = has_same_column && above.dash_column.is_some_and(|dash| dash < child_column);
+        if is_parent {
             path.push(key.to_owned());
-            (column, is_item) = above.dash_column.map_or((above.column, false), |dash_column| (dash_column, true));
-        } else if let Some(dash_column) =
-            above.dash_column.filter(|dash_column| *dash_column < column && above.column == column)
-        {
-            // `above` starts the list item that contains the line, so continue from the indentation of its dash.
-            (column, is_item) = (dash_column, true);
+        }
+        if is_parent || starts_enclosing_item {
+            child_column = above.dash_column.unwrap_or(above.column);
+            is_child_list_item = above.dash_column.is_some();
         }
     }
     path.reverse();
@@ -113,8 +120,11 @@ fn sibling_keys(text: &str, line_start: usize, line: &Line<'_>) -> Vec<String> {
             if above.column < line.column {
                 break;
             }
-            keys.extend(above.key.filter(|_| above.column == line.column).map(str::to_owned));
-            let starts_this_item = above.column == line.column && above.dash_column.is_some();
+            if above.column > line.column {
+                continue;
+            }
+            keys.extend(above.key.map(str::to_owned));
+            let starts_this_item = above.dash_column.is_some();
             if starts_this_item {
                 break;
             }
@@ -126,7 +136,9 @@ fn sibling_keys(text: &str, line_start: usize, line: &Line<'_>) -> Vec<String> {
         if line_below.column < line.column || starts_next_item {
             break;
         }
-        keys.extend(line_below.key.filter(|_| line_below.column == line.column).map(str::to_owned));
+        if line_below.column == line.column {
+            keys.extend(line_below.key.map(str::to_owned));
+        }
     }
     keys
 }
@@ -147,13 +159,17 @@ fn strip_spec_prefix(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
 /// Returns the value of a key at the root of the values, such as `version`.
 pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let mut line_start = 0;
-    text.split_inclusive('\n').find_map(|raw_line| {
+    for raw_line in text.split_inclusive('\n') {
         let line = Line::parse(raw_line.trim_end());
-        let is_top_level = line.key == Some(key)
-            && strip_spec_prefix(text, ancestor_keys(text, line_start, line)).is_some_and(|path| path.is_empty());
+        if line.key == Some(key) {
+            let ancestors = strip_spec_prefix(text, ancestor_keys(text, line_start, line));
+            if ancestors.is_some_and(|ancestors| ancestors.is_empty()) {
+                return Some(strip_quotes_and_comment(line.value));
+            }
+        }
         line_start += raw_line.len();
-        is_top_level.then(|| strip_quotes_and_comment(line.value))
-    })
+    }
+    None
 }
 
 /// Strips the quotes and trailing comment from a single-line value.

@@ -1,7 +1,7 @@
 //! Finds the document that holds the values in a file, and the root of the values in that document.
 
 use crate::diagnostic::Diagnostics;
-use crate::diagnostic::source::{Sources, Span};
+use crate::diagnostic::source::{SourceId, Sources, Span};
 use crate::values::KIND;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Value};
 
@@ -21,22 +21,31 @@ pub(super) struct ValuesDocument {
 pub(super) fn parse_values_document(text: &str) -> Result<ValuesDocument, Option<usize>> {
     // The parser requires a source ID, but only byte offsets are used here.
     let source = Sources::new().add("", "");
-    let parse_span = |span| {
-        let error_offset = |errors: Diagnostics| {
-            errors.iter().find_map(|error| error.location).map(|location| location.span.range().start)
-        };
-        let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(error_offset)?;
-        let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
-        let values_path = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
-        Ok::<_, Option<usize>>(ValuesDocument { span, node, values_path })
-    };
     let mut selected: Option<ValuesDocument> = None;
-    for chunk in yaml::split(text).map_err(|error| error.line.range().start)? {
-        let document = parse_span(chunk.content)?;
+    let chunks = yaml::split(text).map_err(|error| error.line.range().start)?;
+    for chunk in chunks {
+        let document = parse_document(source, text, chunk.content)?;
         let has_content = document.node.value != Value::Null;
-        if selected.as_ref().is_none_or(|earlier| earlier.node.value == Value::Null && has_content) {
+        let is_better = match &selected {
+            None => true,
+            Some(earlier) => has_content && earlier.node.value == Value::Null,
+        };
+        if is_better {
             selected = Some(document);
         }
     }
-    selected.map_or_else(|| parse_span(Span::new(0, text.len())), Ok)
+    match selected {
+        Some(document) => Ok(document),
+        None => parse_document(source, text, Span::new(0, text.len())),
+    }
+}
+
+/// Parses the document at `span`. The error holds the byte offset at which parsing failed, if that offset is known.
+fn parse_document(source: SourceId, text: &str, span: Span) -> Result<ValuesDocument, Option<usize>> {
+    let error_offset =
+        |errors: Diagnostics| errors.iter().find_map(|error| error.location).map(|at| at.span.range().start);
+    let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(error_offset)?;
+    let is_cluster_object = node.get("kind").and_then(Node::as_str) == Some(KIND);
+    let values_path = if is_cluster_object { FieldPath::from(["spec"]) } else { FieldPath::root() };
+    Ok(ValuesDocument { span, node, values_path })
 }

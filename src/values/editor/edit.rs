@@ -41,7 +41,8 @@ fn outermost_removable_path(document: &ValuesDocument, mut path: FieldPath) -> F
         // An empty list can be removed. An emptied list item must stay, because removing it would shift later items.
         let parent_is_list_item = matches!(parent.steps().last(), Some(Step::Index(_)));
         let parent_must_stay = parent_is_list_item && !path_is_list_item;
-        if !parent_is_below_root || !is_only_child || parent_must_stay {
+        let can_remove_parent = parent_is_below_root && is_only_child && !parent_must_stay;
+        if !can_remove_parent {
             return path;
         }
         path = parent;

@@ -35,19 +35,20 @@ pub struct Hover {
 
 /// Returns the documentation of the key at a byte offset, if the key is known. The text need not be valid YAML.
 pub fn hover(text: &str, offset: usize) -> Option<Hover> {
-    let document = document_range_at(text, offset)?;
-    let text = text.get(document.clone())?;
-    let (path, key_range) = key_at(text, offset - document.start)?;
-    let range = document.start + key_range.start..document.start + key_range.end;
-    let (title, parent_path) = path.split_last()?;
+    let document_range = document_range_at(text, offset)?;
+    let document_start = document_range.start;
+    let document = text.get(document_range)?;
+    let (path, key_range) = key_at(document, offset - document_start)?;
+    let range = document_start + key_range.start..document_start + key_range.end;
+    let (key, parent_path) = path.split_last()?;
     if broker_key::is_broker_config_path(parent_path) {
-        return config_key_hover(text, title, range);
+        return config_key_hover(document, key, range);
     }
     let field = find_path(ROOT, &path)?;
     Some(Hover {
         range,
         path: path.join("."),
-        title: title.clone(),
+        title: key.clone(),
         doc: field.doc.to_owned(),
         doc_zh: field.doc_zh.to_owned(),
         r#type: field.kind.expected(),

@@ -35,16 +35,14 @@ impl<'a> Line<'a> {
 
 /// Splits a line into its key, the key's length including quotes, and the text after the colon.
 fn split_key(content: &str) -> Option<(&str, usize, &str)> {
-    let (key, key_len) = if let quote @ ('"' | '\'') = content.chars().next()? {
-        let (key, _) = content.get(1..)?.split_once(quote)?;
-        (key, key.len() + 2)
-    } else {
-        let (key, _) = content.split_once(':')?;
-        (key, key.len())
-    };
+    let first = content.chars().next()?;
+    let is_quoted = matches!(first, '"' | '\'');
+    let (key, _) = if is_quoted { content.get(1..)?.split_once(first)? } else { content.split_once(':')? };
+    let key_len = if is_quoted { key.len() + 2 } else { key.len() };
     let value = content.get(key_len..)?.strip_prefix(':')?;
-    let is_key = !key.is_empty() && !key.contains([' ', '{', '[', '"', '\'', '#']);
-    (is_key && (value.is_empty() || value.starts_with(' '))).then_some((key, key_len, value))
+    let is_simple_key = !key.is_empty() && !key.contains([' ', '{', '[', '"', '\'', '#']);
+    let is_colon_a_separator = value.is_empty() || value.starts_with(' ');
+    (is_simple_key && is_colon_a_separator).then_some((key, key_len, value))
 }
 
 /// Returns true if the line is neither blank nor a comment.

@@ -71,18 +71,18 @@ impl Accounts {
     }
 
     /// Returns the `acl` section of the values, and the Secrets as YAML.
-    ///
-    /// `imported_names` holds the names of the imported topics, then the names of the imported consumer groups.
     pub(super) fn into_values_and_secrets(
         self,
         release: &str,
-        imported_names: [Vec<&str>; 2],
+        topic_names: Vec<&str>,
+        group_names: Vec<&str>,
         warnings: &mut Warnings,
     ) -> (Value, String) {
         if !self.is_enabled {
             return (Value::Null, String::new());
         }
-        let (mut secrets, mut rules) = (Secrets::new(release), RuleConverter::new(imported_names));
+        let mut secrets = Secrets::new(release);
+        let mut converter = RuleConverter::new(topic_names, group_names);
         let (mut users, mut has_admin) = (Vec::new(), false);
         for definitions in self.definitions {
             let Some(account) = Account::merge(definitions, warnings) else { continue };
@@ -103,7 +103,7 @@ impl Accounts {
                     warnings.add(if is_superuser { Reason::AdditionalAdmin } else { Reason::RestrictedAdmin }, name);
                 }
                 let secret = secrets.add_user(name, &account.password);
-                let rules = list_or_null(rules.convert(name, &account.permissions, warnings));
+                let rules = list_or_null(converter.convert(name, &account.permissions, warnings));
                 users.push(mapping([("name", name.into()), ("secret", secret.into()), ("rules", rules)]));
             }
         }
@@ -111,7 +111,8 @@ impl Accounts {
             warnings.add(Reason::NoAdmin, &secrets.admin_name());
         }
         let admin = secrets.admin_name().into();
-        (mapping([("enabled", true.into()), ("adminSecret", admin), ("users", list_or_null(users))]), secrets.to_yaml())
+        let acl = mapping([("enabled", true.into()), ("adminSecret", admin), ("users", list_or_null(users))]);
+        (acl, secrets.to_yaml())
     }
 }
 
@@ -121,19 +122,18 @@ impl Account {
     fn read(item: Item, warnings: &mut Warnings) -> Option<Self> {
         let location = item.location.clone();
         let mut fields = MappingReader::open(item, "accounts", warnings)?;
-        let [name, password] = ["accessKey", "secretKey"].map(|key| fields.take(key));
+        let name_item = fields.take("accessKey");
+        let password_item = fields.take("secretKey");
         let text = |item: Option<&Item>| item.and_then(Item::text).unwrap_or_default().to_owned();
-        // RocketMQ may read an unquoted credential as a number, a boolean or a date, which changes its text.
-        let is_name_typed = name.as_ref().is_some_and(scalars::is_implicitly_typed);
-        let is_password_typed = password.as_ref().is_some_and(scalars::is_implicitly_typed);
-        let (name, password) = (text(name.as_ref()), text(password.as_ref()));
+        let (name, password) = (text(name_item.as_ref()), text(password_item.as_ref()));
         if name.is_empty() {
             fields.report(Reason::InvalidAccountName, &location.to_string());
         } else {
             fields.label = first_word(&name);
         }
-        for (is_implicitly_typed, key) in [(is_name_typed, "accessKey"), (is_password_typed, "secretKey")] {
-            if is_implicitly_typed {
+        // RocketMQ may read an unquoted credential as a number, a boolean or a date, which changes its text.
+        for (key, credential) in [("accessKey", &name_item), ("secretKey", &password_item)] {
+            if credential.as_ref().is_some_and(scalars::is_implicitly_typed) {
                 fields.report(Reason::ImplicitlyTyped, key);
             }
         }

@@ -115,12 +115,13 @@ impl Permissions {
 impl ResourcePermissions {
     /// Returns the actions that are allowed on every resource.
     pub(super) fn allowed_everywhere(&self) -> Actions {
-        self.by_name.values().fold(self.default, |actions, by_name| actions & by_name)
+        self.by_name.values().fold(self.default, |common, rule_actions| common & rule_actions)
     }
 
     /// Returns the permissions that every definition of an account grants.
     fn intersect<'a>(definitions: impl ExactSizeIterator<Item = &'a Self>) -> Self {
-        let (total, mut default) = (definitions.len(), PUB_SUB);
+        let definition_count = definitions.len();
+        let mut default = PUB_SUB;
         // For each resource: the actions that all its rules allow, and the number of definitions with a rule for it.
         let mut by_name: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
         for resources in definitions {
@@ -132,8 +133,11 @@ impl ResourcePermissions {
             }
         }
         // If a definition of the account has no rule for a resource, that definition's default permission applies.
-        let limited = |(actions, count)| if count == total { actions } else { actions & default };
-        Self { default, by_name: by_name.into_iter().map(|(name, entry)| (name.to_owned(), limited(entry))).collect() }
+        let with_default_applied = |(name, (actions, rule_count)): (&str, (Actions, usize))| {
+            let has_rule_everywhere = rule_count == definition_count;
+            (name.to_owned(), if has_rule_everywhere { actions } else { actions & default })
+        };
+        Self { default, by_name: by_name.into_iter().map(with_default_applied).collect() }
     }
 }
 

@@ -40,7 +40,7 @@ pub(super) struct RuleConverter<'a> {
 
 impl<'a> RuleConverter<'a> {
     /// Creates a converter from the names of the imported topics and the names of the imported consumer groups.
-    pub(super) fn new([topics, groups]: [Vec<&'a str>; 2]) -> Self {
+    pub(super) fn new(topics: Vec<&'a str>, groups: Vec<&'a str>) -> Self {
         let kind = |values_key, acl_v1_key, checked_actions, imported_names: Vec<&'a str>| {
             let total_rule_bytes = imported_names.iter().map(|name| name.len() + RULE_OVERHEAD_BYTES).sum();
             ResourceKind { values_key, acl_v1_key, checked_actions, imported_names, total_rule_bytes }
@@ -50,9 +50,10 @@ impl<'a> RuleConverter<'a> {
     }
 
     /// Returns the `rules` of an account for the values.
-    /// The values cannot express a named rule that allows less than the default permission. In that case, each other
-    /// imported resource gets its own rule, if those rules fit `bytes_left`. Otherwise the default is narrowed. Both
-    /// outcomes cause a warning.
+    ///
+    /// A restriction is a named rule that allows less than the default permission. The values cannot express one, so
+    /// the rule for `*` is narrowed, with a warning. If `bytes_left` allows, each imported resource without a rule then
+    /// gets its own rule with the default permission.
     pub(super) fn convert(&mut self, account: &str, permissions: &Permissions, warnings: &mut Warnings) -> Vec<Value> {
         let kinds_with_permissions = || self.kinds.iter().zip([&permissions.topics, &permissions.groups]);
         let mut rules: Vec<Value> = kinds_with_permissions()
@@ -63,15 +64,18 @@ impl<'a> RuleConverter<'a> {
             let is_restriction =
                 |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);
             let mut restrictions = resources.by_name.iter().filter(is_restriction).peekable();
-            let mut reason = Reason::DefaultPermissionReduced;
+            if restrictions.peek().is_none() {
+                continue;
+            }
             let can_expand_default = kind.total_rule_bytes > 0 && kind.total_rule_bytes <= self.bytes_left;
-            if restrictions.peek().is_some() && can_expand_default {
+            if can_expand_default {
                 self.bytes_left -= kind.total_rule_bytes;
-                reason = Reason::DefaultPermissionExpanded;
                 let names_without_rule =
                     kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
                 rules.extend(names_without_rule.filter_map(|name| kind.build_rule(name, resources.default)));
             }
+            let reason =
+                if can_expand_default { Reason::DefaultPermissionExpanded } else { Reason::DefaultPermissionReduced };
             for (name, actions) in restrictions {
                 warnings.add_with_detail(reason, account, &kind.format_old_rule(name, *actions));
             }

@@ -10,7 +10,7 @@ const MAX_DEPTH: usize = 32;
 pub(super) fn parse_objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
     let mut parser = JsonParser { rest: text, location };
     let mut objects = Vec::new();
-    while parser.peek() == Some('{') {
+    while parser.skip_to_next_token() == Some('{') {
         let start = parser.rest;
         let object = parser.parse_value(0)?;
         objects.push((object, start.get(..start.len() - parser.rest.len())?));
@@ -32,8 +32,8 @@ impl<'a> JsonParser<'a> {
         Some(taken)
     }
 
-    /// Skips white space and comments, and returns the next character.
-    fn peek(&mut self) -> Option<char> {
+    /// Skips white space and comments, and returns the next character without consuming it.
+    fn skip_to_next_token(&mut self) -> Option<char> {
         loop {
             let whitespace = self.advance(self.rest.len() - self.rest.trim_ascii_start().len())?;
             self.location.line += whitespace.bytes().filter(|byte| *byte == b'\n').count();
@@ -46,12 +46,18 @@ impl<'a> JsonParser<'a> {
 
     /// Consumes the next character if it is `delimiter`. Returns `None` otherwise.
     fn consume_delimiter(&mut self, delimiter: char) -> Option<()> {
-        self.peek().filter(|next| *next == delimiter)?;
-        self.advance(1).map(drop)
+        if self.skip_to_next_token() != Some(delimiter) {
+            return None;
+        }
+        self.advance(1)?;
+        Some(())
     }
 
     fn parse_value(&mut self, depth: usize) -> Option<Item> {
-        let first = self.peek().filter(|_| depth < MAX_DEPTH)?;
+        let first = self.skip_to_next_token()?;
+        if depth >= MAX_DEPTH {
+            return None;
+        }
         let location = self.location.clone();
         let content = match first {
             '{' => Content::Map(self.parse_members('}', |parser| parser.parse_entry(depth + 1))?),
@@ -69,7 +75,7 @@ impl<'a> JsonParser<'a> {
         let mut members = Vec::new();
         while self.consume_delimiter(end).is_none() {
             members.push(member(self)?);
-            if self.peek()? != end {
+            if self.skip_to_next_token()? != end {
                 self.consume_delimiter(',')?;
             }
         }
@@ -78,16 +84,19 @@ impl<'a> JsonParser<'a> {
 
     /// Parses one `key: value` member of an object. The returned item has the location of the key.
     fn parse_entry(&mut self, depth: usize) -> Option<(String, Item)> {
-        let key = if self.peek()? == '"' { self.parse_string()? } else { self.parse_bare_token()?.to_owned() };
+        let is_quoted = self.skip_to_next_token()? == '"';
+        let key = if is_quoted { self.parse_string()? } else { self.parse_bare_token()?.to_owned() };
         let location = self.location.clone();
         self.consume_delimiter(':')?;
-        Some((key, Item { location, ..self.parse_value(depth)? }))
+        let value = self.parse_value(depth)?;
+        Some((key, Item { location, content: value.content }))
     }
 
     fn parse_string(&mut self) -> Option<String> {
         let mut strings = serde_json::Deserializer::from_str(self.rest).into_iter::<String>();
         let text = strings.next()?.ok()?;
-        self.advance(strings.byte_offset()).map(|_| text)
+        self.advance(strings.byte_offset())?;
+        Some(text)
     }
 
     /// Consumes an unquoted key or scalar, such as `0`, `true` or `null`. Returns `None` if there is none.

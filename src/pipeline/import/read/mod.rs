@@ -29,10 +29,11 @@ pub(super) fn parse_documents(sources: &Sources, file: SourceId) -> Result<Vec<(
     Ok(parsed)
 }
 
-/// Removes the input text from syntax errors, because that text may contain a password.
+/// Removes the input text from syntax errors, because that text may contain a password. Adds a help line if `text`
+/// looks like truncated JSON.
 fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
     let is_truncated = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
-    let explained = |error: &Diagnostic| {
+    let redact = |error: &Diagnostic| {
         let mut error = error.clone().secret();
         // A message about a YAML tag, such as `!!int`, quotes the value.
         if error.message.contains("`!!") {
@@ -40,5 +41,5 @@ fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
         }
         if is_truncated { error.help(msg!("the file is truncated: copy it again")) } else { error }
     };
-    errors.iter().map(explained).collect()
+    errors.iter().map(redact).collect()
 }

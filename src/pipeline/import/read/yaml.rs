@@ -19,12 +19,13 @@ pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
     let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
     let mut builder = TreeBuilder::default();
     let mut location = start.clone();
-    for event in Parser::new_from_str_with_options(text, options) {
-        let is_read = event.is_ok_and(|(event, span)| {
+    for parsed in Parser::new_from_str_with_options(text, options) {
+        let mut is_accepted = false;
+        if let Ok((event, span)) = parsed {
             location.line = start.line + span.start.line().saturating_sub(1);
-            builder.handle_event(event, location.clone())
-        });
-        if !is_read {
+            is_accepted = builder.handle_event(event, location.clone());
+        }
+        if !is_accepted {
             return builder.root.into_iter().chain([Item { location, content: Content::Opaque }]).collect();
         }
     }
@@ -103,14 +104,15 @@ fn build_mapping(children: Vec<Item>) -> Content {
     let (mut entries, mut merged) = (Vec::new(), Vec::new());
     let mut children = children.into_iter();
     while let (Some(key), Some(value)) = (children.next(), children.next()) {
-        match (&key.content, value.content) {
-            (Content::Plain(text), Content::List(items)) if text == "<<" => {
-                merged.extend(items.into_iter().map(|item| item.content));
-            }
-            (Content::Plain(text), content) if text == "<<" => merged.push(content),
-            (_, content) => {
-                entries.push((key.text().unwrap_or_default().to_owned(), Item { location: key.location, content }));
-            }
+        let is_merge_key = matches!(&key.content, Content::Plain(text) if text == "<<");
+        if !is_merge_key {
+            let name = key.text().unwrap_or_default().to_owned();
+            entries.push((name, Item { location: key.location, content: value.content }));
+            continue;
+        }
+        match value.content {
+            Content::List(items) => merged.extend(items.into_iter().map(|item| item.content)),
+            content => merged.push(content),
         }
     }
     let mut defined_keys = BTreeSet::new();
