@@ -305,9 +305,9 @@ fn every_proxy_setting_is_a_known_rocketmq_key() {
     let golden =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/proxies.yaml")).unwrap();
     // Skip the ConfigMap key and the opening brace. Each following line has one `"name": value` setting.
-    let file = golden.lines().skip_while(|line| !line.contains("rmq-proxy.json: |")).skip(2);
-    let names: Vec<&str> =
-        file.take_while(|line| line.trim() != "}").map(|line| line.split('"').nth(1).unwrap()).collect();
+    let from_first_setting = golden.lines().skip_while(|line| !line.contains("rmq-proxy.json: |")).skip(2);
+    let setting_lines = from_first_setting.take_while(|line| line.trim() != "}");
+    let names: Vec<&str> = setting_lines.map(|line| line.split('"').nth(1).unwrap()).collect();
     assert!(names.len() > 5, "{names:?}");
     for version in [Version::new(5, 2, 0), Version::new(5, 5, 0)] {
         let table = keys::for_version(version).table().unwrap();

@@ -271,9 +271,10 @@ fn every_template_is_embedded_and_none_disables_escaping() {
     let clients: String = files_under("src/clients/code/", ".rs").iter().map(|path| read(path)).collect();
     for path in files_under("templates/", "") {
         let name = path.trim_start_matches("templates/");
+        let text: String = read(&path).split_whitespace().collect();
+        assert!(!text.contains(concat!("|", "safe")), "{path} switches the escape off");
         if name.starts_with("clients/") {
             assert!(clients.contains(&format!("{path}\")")), "{path} is not embedded");
-            assert!(!read(&path).split_whitespace().collect::<String>().contains(concat!("|", "safe")), "{path}");
             continue;
         }
         let suffix = Path::new(name).extension().and_then(|suffix| suffix.to_str());
@@ -281,8 +282,6 @@ fn every_template_is_embedded_and_none_disables_escaping() {
         assert!(is_template || is_script, "{path} is neither a template nor a script");
         let embedding_source = if is_template { &environment } else { &rendering };
         assert!(embedding_source.contains(&format!("{name}\"")), "{path} is not embedded");
-        let text: String = read(&path).split_whitespace().collect();
-        assert!(!text.contains(concat!("|", "safe")), "{path} switches the escape off");
     }
 }
 

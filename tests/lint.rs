@@ -65,9 +65,10 @@ fn files_have_their_annotated_findings() {
 fn each_injected_fault_has_exactly_its_expected_findings() {
     let mut failures = Vec::new();
     for case in faults::read(data_directory()).unwrap() {
-        let lines = describe_mismatches(&lint_findings(&case.base, &case.text), &case.expected_findings);
-        failures
-            .extend((!lines.is_empty()).then(|| format!("{}: {}\n{}", case.base, case.description, lines.join("\n"))));
+        let mismatches = describe_mismatches(&lint_findings(&case.base, &case.text), &case.expected_findings);
+        if !mismatches.is_empty() {
+            failures.push(format!("{}: {}\n{}", case.base, case.description, mismatches.join("\n")));
+        }
     }
     assert!(failures.is_empty(), "{} cases\n{}", failures.len(), failures.join("\n"));
 }

@@ -58,8 +58,8 @@ fn flow_style_and_crlf_are_preserved() {
 fn edits_to_a_cluster_document_apply_under_spec() {
     let text = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  mode: dledger\n";
     assert_eq!(set_value(text, "version", "4.9.7"), format!("{text}  version: \"4.9.7\"\n"));
-    let values = editor::explicit_values(text).unwrap();
-    assert_eq!(values.get("mode").unwrap().as_str(), Some("dledger"));
+    let values = editor::explicit_values(text).expect("a readable text");
+    assert_eq!(values.get("mode").expect("a mode").as_str(), Some("dledger"));
 }
 
 #[test]

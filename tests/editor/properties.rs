@@ -20,14 +20,14 @@ fn example_texts() -> Vec<String> {
 
 /// Requests completion and hover at an offset, and checks that the returned ranges are valid in the text.
 fn check_ranges(text: &str, offset: usize) {
-    let is_valid_offset = |position: usize| text.is_char_boundary(position) && position <= text.len();
-    if let Some(result) = editor::complete(text, offset) {
-        assert!(
-            is_valid_offset(result.range.start) && is_valid_offset(result.range.end) && result.range.start <= offset
-        );
+    // `is_char_boundary` is false beyond the end of the text.
+    let is_valid =
+        |range: &std::ops::Range<usize>| text.is_char_boundary(range.start) && text.is_char_boundary(range.end);
+    if let Some(completion) = editor::complete(text, offset) {
+        assert!(is_valid(&completion.range) && completion.range.start <= offset);
     }
-    if let Some(result) = editor::hover(text, offset) {
-        assert!(is_valid_offset(result.range.start) && is_valid_offset(result.range.end));
+    if let Some(hover) = editor::hover(text, offset) {
+        assert!(is_valid(&hover.range));
     }
 }
 

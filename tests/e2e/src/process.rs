@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn wait_for_returns_a_value_or_times_out() {
-        let mut polls_left = 3;
+        let mut polls_left = 2;
         let value = wait_for("third try", Duration::from_secs(5), || {
             polls_left -= 1;
             Ok((polls_left == 0).then_some("here"))

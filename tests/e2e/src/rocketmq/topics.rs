@@ -117,7 +117,8 @@ pub fn write_queue_counts(cluster: &Cluster, group: &str, topic: &str) -> Result
     let (broker_group, _) = group_and_master(cluster, group)?;
     let write_queues = |address: &String| {
         let table: MetadataTable = cluster.request(address, &Request::new(RequestCode::AllTopics))?.body()?;
-        table.names.get(topic).and_then(|topic| topic["writeQueueNums"].as_u64()).context("a broker without the topic")
+        let topic_config = table.names.get(topic);
+        topic_config.and_then(|config| config["writeQueueNums"].as_u64()).context("a broker without the topic")
     };
     broker_group.brokers.values().map(write_queues).collect()
 }

@@ -51,17 +51,19 @@ fn last_warnings(log: &[u8]) -> Vec<String> {
 
 /// Copies the container logs, the client logs and the clients' lists of acknowledged messages to `target`.
 pub fn save_logs(testbed: &Testbed, target: &Path) {
-    let container_logs_copied = copy_files(&testbed.kubelet.log_dir(), target, "");
-    let all_copied = container_logs_copied.and_then(|()| {
-        client_directories(testbed).iter().try_for_each(|client| {
-            let name = client.file_name().unwrap_or_default().to_string_lossy();
-            copy_files(client, target, &format!("{name}_"))
-        })
-    });
-    match all_copied {
+    match copy_logs(testbed, target) {
         Ok(()) => log_progress(&format!("logs: {}", target.display())),
         Err(error) => log_progress(&format!("no logs were kept: {error:#}")),
     }
+}
+
+fn copy_logs(testbed: &Testbed, target: &Path) -> Result<()> {
+    copy_files(&testbed.kubelet.log_dir(), target, "")?;
+    for client in client_directories(testbed) {
+        let name = client.file_name().unwrap_or_default().to_string_lossy();
+        copy_files(&client, target, &format!("{name}_"))?;
+    }
+    Ok(())
 }
 
 /// Returns the directories of the clients that have run.

@@ -39,19 +39,19 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&release, measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
-    let (old, _) = NODES[1];
+    let (old_node, _) = NODES[1];
     let (spare_node_name, _) = SPARE_NODE;
     testbed.join_node(SPARE_NODE)?;
-    traffic.record_fault(&format!("{old} goes"))?;
+    traffic.record_fault(&format!("{old_node} goes"))?;
     // Each step name refers to a marked code block in the guide.
     guide.run_steps(&["leave"])?;
     traffic.await_acknowledgements()?;
-    traffic.record_fault(&format!("{old} is back"))?;
+    traffic.record_fault(&format!("{old_node} is back"))?;
     testbed.join_node(NODES[1])?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    traffic.record_fault(&format!("{old} goes for good"))?;
+    traffic.record_fault(&format!("{old_node} goes for good"))?;
     guide.run_steps(&["leave", "claims"])?;
-    guide.write_values(&values.replace(old, spare_node_name))?;
+    guide.write_values(&values.replace(old_node, spare_node_name))?;
     guide.run_steps(&["volumes", "whole"])?;
     let resynced = release.pod(&format!("{BROKER_GROUP}-1"))?;
     Assertion::Placement

@@ -196,7 +196,7 @@ fn runtime_stats(release: &Release, address: &str) -> Result<BTreeMap<String, St
 /// Returns the offset at which the commit log starts, which is the name of its oldest file.
 fn first_offset(store: &Path) -> Result<u64> {
     let files = data_files(&store.join("commitlog"))?;
-    let oldest_name = files.first().and_then(|file| file.file_name()).and_then(|name| name.to_str());
+    let oldest_name = files.first().and_then(|file| file.file_name()).and_then(std::ffi::OsStr::to_str);
     let offset = oldest_name.context("the commit log has no files")?.parse()?;
     Ok(offset)
 }

@@ -234,10 +234,8 @@ fn check_prediction(
     traffic.verify(&mut measured)?;
     // `verify` found no lost message, so a predicted loss is wrong, unless it concerns only unflushed messages.
     // This test cannot lose those, because a disconnected node keeps its page cache.
-    ensure!(
-        prediction.messages != "lost" || prediction.loss_causes == ["unflushed"],
-        "rmq says that messages are lost, and all are there"
-    );
+    let is_loss_wrongly_predicted = prediction.messages == "lost" && prediction.loss_causes != ["unflushed"];
+    ensure!(!is_loss_wrongly_predicted, "rmq says that messages are lost, and all are there");
     Ok(format!(
         "{} without {failure:?}: sending {}, messages {}, as said",
         case.name, prediction.sending, prediction.messages

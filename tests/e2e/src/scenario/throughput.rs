@@ -30,7 +30,7 @@ pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurem
     let mut untuned_rates = Vec::new();
     for round in 0..ROUNDS {
         // Alternate which cluster is measured first.
-        if round % 2 == 0 {
+        if round.is_multiple_of(2) {
             tuned_rates.push(tuned_producers.measure_rate(ROUND_DURATION)?);
             untuned_rates.push(untuned_producers.measure_rate(ROUND_DURATION)?);
         } else {

@@ -76,8 +76,7 @@ fn check_missing_series_detected(prometheus: &Prometheus, queries: &[String]) ->
 
 /// Waits until Prometheus has a sample of every metric in the queries.
 fn await_all_series(prometheus: &Prometheus, queries: &[String], timeout: Duration) -> Result<()> {
-    let names = metric_names(queries);
-    let mut missing = names.clone();
+    let mut missing = metric_names(queries);
     let result = wait_for("sample of every series", timeout, || {
         let has_samples = |name: &str| prometheus.query(name).is_ok_and(|samples| !samples.is_empty());
         missing.retain(|name| !has_samples(name));

@@ -159,7 +159,8 @@ pub fn apply_under_load(
         await_replicas_in_sync(release)?;
         traffic.await_acknowledgements()
     });
-    rolled_out.and(traffic.verify(measured))
+    let verified = traffic.verify(measured);
+    rolled_out.and(verified)
 }
 
 fn replica_count(group: &Value) -> Result<usize> {
