@@ -304,7 +304,8 @@ fn the_broker_name_env_var_identifies_groups_for_the_restart_warning() {
         let env = format!("env: [{{name: BROKER_NAME, value: {group}}}, ");
         stream.replace("        command: [sh, mqbroker, -c, /etc/mq/broker.conf]\n", "").replace("env: [", &env)
     };
-    let report = |master_group, replica_group| harden(&(broker("m", master_group) + &broker("r", replica_group))).report;
+    let report =
+        |master_group, replica_group| harden(&(broker("m", master_group) + &broker("r", replica_group))).report;
     let same_group = report("a", "a");
     assert!(same_group.contains("restart at the same time, and run replicas"), "{same_group}");
     let different_groups = report("a", "b");

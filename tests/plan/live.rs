@@ -98,7 +98,8 @@ fn a_restart_needs_schedulable_nodes_with_enough_memory() {
     let live_with_nodes = |is_one_cordoned: bool, memory: &str| -> String {
         let node = |name: &str| {
             let is_cordoned = is_one_cordoned && name == "c";
-            let fields = format!("spec: {{unschedulable: {is_cordoned}}}\nstatus: {{allocatable: {{memory: {memory}}}}}");
+            let fields =
+                format!("spec: {{unschedulable: {is_cordoned}}}\nstatus: {{allocatable: {{memory: {memory}}}}}");
             live_object("Node", name, &fields)
         };
         render_as_live("", "") + &["a", "b", "c"].map(node).concat()

@@ -61,7 +61,8 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
     // From 19Gi to 20Gi, the derived deletion batch grows from one file to two. From 50Gi, the volume shrinks.
     // Kubernetes rejects both changes, so neither may be reported as a loss of messages.
     for (old_size, new_size) in [("19Gi", "20Gi"), ("50Gi", "20Gi")] {
-        let [old, new] = [old_size, new_size].map(|size| traffic_values(1000, &format!("persistence: {{size: {size}}}")));
+        let [old, new] =
+            [old_size, new_size].map(|size| traffic_values(1000, &format!("persistence: {{size: {size}}}")));
         assert_eq!(worst_severity(&assess(&old, &new)), Some(Severity::Refused), "{new}");
     }
 }

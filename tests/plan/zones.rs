@@ -83,7 +83,10 @@ fn a_new_tighter_or_newly_effective_rule_is_not_assessed() {
     ] {
         let result = assess(&old, &new);
         let text = plan_text(&result);
-        assert!(unknown_reasons(&result, "broker").contains(VOLUMES_STAY) && !text.contains(WEAKER_SPREAD_PHRASE), "{new}: {text}");
+        assert!(
+            unknown_reasons(&result, "broker").contains(VOLUMES_STAY) && !text.contains(WEAKER_SPREAD_PHRASE),
+            "{new}: {text}"
+        );
     }
 }
 

@@ -297,9 +297,9 @@ impl<'a> StoreResolver<'a> {
             Some(directory) => vec![directory],
             None => self.default_directories(),
         };
-        let first_mounted = candidates.iter().find_map(|directory| {
-            volume::mount_of(&self.container.mounts, directory).map(|mount| (directory, mount))
-        });
+        let first_mounted = candidates
+            .iter()
+            .find_map(|directory| volume::mount_of(&self.container.mounts, directory).map(|mount| (directory, mount)));
         match first_mounted {
             Some((directory, mount)) => self.mount_loss_reason(mount, directory),
             None if is_directory_certain => {

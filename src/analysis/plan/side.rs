@@ -187,8 +187,8 @@ impl<'a> Side<'a> {
         if self.find_matching_object(identity).is_some() {
             return true;
         }
-        let is_in_known_namespace = self.namespaces.is_empty()
-            || identity.namespace.as_ref().is_none_or(|name| self.namespaces.contains(name));
+        let is_in_known_namespace =
+            self.namespaces.is_empty() || identity.namespace.as_ref().is_none_or(|name| self.namespaces.contains(name));
         let instance = instance_label(live);
         let is_same_instance = instance.map_or(self.instances.is_empty(), |name| self.instances.contains(name));
         if !is_in_known_namespace || !is_same_instance {

@@ -41,8 +41,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
     for (component, name, ports) in policies {
         let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
-        let extra_context =
-            context! { selector => string_map_subtree(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
+        let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
         renderer.emit(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context))?;
     }
     Ok(())

@@ -105,8 +105,9 @@ fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
         let mut code_blocks = text.split("```sh\n").filter_map(|rest| rest.split("```").next());
-        let documented =
-            code_blocks.find(|block| block.starts_with("tar ")).with_context(|| format!("{page} installs no archive"))?;
+        let documented = code_blocks
+            .find(|block| block.starts_with("tar "))
+            .with_context(|| format!("{page} installs no archive"))?;
         let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/installed"))?;
         for entry in std::fs::read_dir(&artifacts.dir)? {
             let path = entry?.path();

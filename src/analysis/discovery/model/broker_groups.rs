@@ -241,7 +241,8 @@ impl<'a> BrokerPodsPerNode<'a> {
             selector.matches(&pod.workload.labels) && pod.workload.apart.contains(selector)
         };
         let workload = pods.first()?.workload;
-        let selector = workload.apart.iter().find(|selector| pods.iter().all(|pod| matches_and_avoids(pod, selector)))?;
+        let selector =
+            workload.apart.iter().find(|selector| pods.iter().all(|pod| matches_and_avoids(pod, selector)))?;
         Some(format!("{:?} {selector:?}", workload.identity.namespace))
     }
 }

@@ -68,9 +68,9 @@ pub(crate) fn ignored_key_severity(
     if !is_essential {
         return Severity::Warning;
     }
-    let is_default = newest_key_definition(file_kind, name).is_some_and(|key| {
-        matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
-    });
+    let is_default = newest_key_definition(file_kind, name).is_some_and(
+        |key| matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim())),
+    );
     let is_set_by_other_line = name != entry.key.value && config.iter().any(|other| other.key.value == name);
     if is_default || is_set_by_other_line { Severity::Warning } else { Severity::Error }
 }

@@ -37,8 +37,7 @@ impl HarmfulSetting {
         // Skip proxy configs: a proxy gets its ACL users from the brokers, and needs no metadata provider.
         let is_read_by_server =
             config.role != Role::Proxy && Table::all().any(|table| table.key(config.file_kind(), &entry.key).is_some());
-        is_read_by_server
-            .then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
+        is_read_by_server.then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
     }
 }
 

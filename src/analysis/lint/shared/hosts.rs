@@ -77,10 +77,7 @@ impl<'a> DnsName<'a> {
                 (Some(pod), service, client_namespace)
             }
             // A name such as `mq.com` is external, even if a Service is named `mq`.
-            [service, namespace]
-                if is_service(service)
-                    && !TOP_LEVEL_DOMAINS.contains(&namespace) =>
-            {
+            [service, namespace] if is_service(service) && !TOP_LEVEL_DOMAINS.contains(&namespace) => {
                 (None, service, Some(namespace))
             }
             [pod, service, namespace]

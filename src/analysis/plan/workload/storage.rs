@@ -32,7 +32,6 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
         let stores_data = pair.old.components().any(|component| old.inventory.needs_persistent_store(component));
         return if stores_data { StoreChange::Unknown } else { StoreChange::None };
     };
-    };
     // Without Pods, no config file can be attributed to the workload.
     if old_workload.count() == 0 || new_workload.count() == 0 {
         return StoreChange::Unknown;

@@ -129,10 +129,8 @@ impl Helm {
 /// Returns the environment variables that cargo needs to find the user's toolchain and crates under another `HOME`.
 pub fn rust_environment() -> Vec<(OsString, OsString)> {
     let home = std::env::home_dir().unwrap_or_default();
-    let mut variables: Vec<(OsString, OsString)> = vec![
-        ("CARGO_HOME".into(), home.join(".cargo").into()),
-        ("RUSTUP_HOME".into(), home.join(".rustup").into()),
-    ];
+    let mut variables: Vec<(OsString, OsString)> =
+        vec![("CARGO_HOME".into(), home.join(".cargo").into()), ("RUSTUP_HOME".into(), home.join(".rustup").into())];
     // Inherited variables come last, so that they override these defaults.
     variables.extend(std::env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_read_by_cargo)));
     variables

@@ -73,10 +73,9 @@ fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagno
     let is_name_server_list = key == "namesrvAddr";
     // A value that is invalid for its type is reported by `broker-value-type`.
     let is_valid_for_type = || {
-        newest_key_definition(config.file_kind(), key)
-            .is_none_or(|definition| {
-                broker_value_type::check_config_value(&definition, &entry.value, config.version).is_none()
-            })
+        newest_key_definition(config.file_kind(), key).is_none_or(|definition| {
+            broker_value_type::check_config_value(&definition, &entry.value, config.version).is_none()
+        })
     };
     let stray_text_severity = if is_broker_ip { Severity::Error } else { Severity::Warning };
     let (severity, message, help) = if PLACEHOLDER_PREFIXES.iter().any(|opening| value.contains(opening)) {

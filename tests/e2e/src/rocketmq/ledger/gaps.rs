@@ -45,8 +45,11 @@ pub fn longest_gap_per_fault(ack_times_ms: &[u64], started_ms: u64, stopped_ms: 
             faults.iter().filter(|fault| fault.injected_at_ms <= gap.begin).map(|fault| fault.injected_at_ms).max();
         let gap_contains_fault = faults.iter().any(is_within_gap);
         for (fault, longest_of_fault) in faults.iter().zip(&mut longest) {
-            let belongs =
-                if gap_contains_fault { is_within_gap(fault) } else { Some(fault.injected_at_ms) == preceding_fault_ms };
+            let belongs = if gap_contains_fault {
+                is_within_gap(fault)
+            } else {
+                Some(fault.injected_at_ms) == preceding_fault_ms
+            };
             if belongs && gap.length() > longest_of_fault.length() {
                 *longest_of_fault = gap;
             }

@@ -200,7 +200,8 @@ pub fn block_replication_port(objects: &mut [Value]) -> Result<()> {
 pub fn set_proxy_credentials(objects: &mut [Value], secret: &str) -> Result<()> {
     let volumes = value_at(find_object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
     let volume_list = volumes.as_array_mut().context("no volume with Secrets")?;
-    let secrets = volume_list.iter_mut().find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
+    let secrets =
+        volume_list.iter_mut().find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
     *value_at(secrets, "/projected/sources/0/secret/name")? = json!(secret);
     Ok(())
 }
