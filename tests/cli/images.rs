@@ -56,7 +56,7 @@ fn every_registry_option_rejects_an_invalid_registry_with_the_same_help() {
             &["init", "--registry", registry],
             &["post-render", "--config", "config.yaml"],
         ] {
-            let stderr = rmq(args.iter().copy_script()).current_dir(dir.path()).stdin("a: 1\n").run().failure();
+            let stderr = rmq(args.iter().copied()).current_dir(dir.path()).stdin("a: 1\n").run().failure();
             assert!(stderr.contains("RMQ013") && stderr.contains(help), "{args:?}: {stderr}");
         }
     }

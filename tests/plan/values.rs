@@ -58,8 +58,8 @@ fn ordinary_changes_are_assessed() {
     ];
     let mut failures = Vec::new();
     for (base, change) in bases.iter().flat_map(|base| changes.map(|change| (base, change))) {
-        let changed = crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}"));
-        let result = assess(base, &changed);
+        let rendered = crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}"));
+        let result = assess(base, &rendered);
         // A rolling restart stops producers in modes without failover. Any other effect that is worse than minor
         // (`Severity::Small`) is a false alarm.
         let is_alarm = result.plan.effects.iter().any(|effect| {

@@ -194,7 +194,7 @@ impl PostRenderer<'_> {
         let Some(index) = index else { return items.appended.append(&mut objects) };
         let path = ResourceList::item_path(index);
         let change = if keeps_cluster_item {
-            (!objects.is_empty()).then(|| Change::Follow(path, objects))
+            (!objects.is_empty()).then_some(Change::Follow(path, objects))
         } else {
             Some(Change::Replace(path, objects))
         };

@@ -100,8 +100,7 @@ fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) 
             }
             let replacement = if rng.next_below(2) == 0 { "" } else { fragment };
             let after_character: String = after.chars().skip(1).collect();
-            format!("{before}{replacement}{after_character}").replace_range(start..end, fragment);
-            line
+            format!("{before}{replacement}{after_character}")
         }
     }
 }
