@@ -208,7 +208,7 @@ fn only_the_helm_plugin_depends_on_the_cli_crates() {
         // Skip the test if cargo cannot list the dependencies offline.
         let Some(crates) = dependency_tree(arguments) else { return };
         assert!(crates.contains("minijinja"), "{crates:?}");
-        assert!(!crates.contains("k8s-openapi"), "its types are a table here: src/k8s/schema");
+        assert!(!crates.contains("k8s-openapi"), "k8s-openapi must not be a dependency: use src/k8s/schema");
         let has_cli_crate = crates.iter().any(|name| name.starts_with("clap") || name == "annotate-snippets");
         assert_eq!(has_cli_crate, has_cli, "{arguments:?}: {crates:?}");
     }

@@ -15,6 +15,7 @@ use Verdict::{Fails, Works, WorksWithNames};
 const NODES: &str =
     "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
+/// Empty, because the default values expose nothing outside the Kubernetes cluster.
 const IN_CLUSTER_VALUES: &str = "";
 const ADVERTISE_ADDRESS_VALUES: &str = "external: {type: nodePort}\n";
 const ADVERTISE_NAME_VALUES: &str = "external: {type: nodePort, advertise: name}\n";

@@ -99,7 +99,7 @@ impl Retention {
 
     /// Returns the age of the oldest message just after a deletion, in seconds. Returns `None` if the volume holds the
     /// whole retention period at this write rate.
-    pub(crate) fn shortened_seconds(self, bytes_per_second: u64) -> Option<u64> {
+    pub(crate) fn seconds_kept_if_full(self, bytes_per_second: u64) -> Option<u64> {
         let kept_bytes = self.capacity_bytes().saturating_sub(self.batch_bytes());
         (bytes_per_second > self.max_bytes_per_second()).then(|| kept_bytes / bytes_per_second)
     }
@@ -193,7 +193,8 @@ mod tests {
     fn a_larger_batch_shortens_the_retention() {
         // 1000 messages of 1 KiB per second, plus overhead, fill a 20 GiB volume to its limit in about 240 minutes.
         // Each deleted 1 GiB file removes about 14 minutes of messages.
-        let minutes = |batch_files| retention(20, batch_files).shortened_seconds(1_255_000).map(|seconds| seconds / 60);
+        let minutes =
+            |batch_files| retention(20, batch_files).seconds_kept_if_full(1_255_000).map(|seconds| seconds / 60);
         assert_eq!([minutes(2), minutes(10), minutes(20)], [Some(213), Some(98), Some(0)]);
     }
 
@@ -203,7 +204,7 @@ mod tests {
             for bytes_per_second in [1, 232, 12_550, 1_255_000, 5_000_000_000] {
                 let small = Retention { hours, limit_percent, ..retention(1, 1) };
                 let volume_bytes = small.recommended_gibibytes(bytes_per_second) * GIB;
-                let shortened = Retention { volume_bytes, ..small }.shortened_seconds(bytes_per_second);
+                let shortened = Retention { volume_bytes, ..small }.seconds_kept_if_full(bytes_per_second);
                 assert_eq!(shortened, None, "{bytes_per_second} B/s for {hours} h at {limit_percent} %");
             }
         }

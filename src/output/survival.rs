@@ -326,14 +326,14 @@ pub fn report_json(assessment: &Assessment) -> String {
     struct Report<'a> {
         #[serde(flatten)]
         answer: OutcomeEntry<'a>,
-        /// True if at least one assumption is a condition of the verdict.
+        /// True if the verdict holds "only if" something is true, for example that the Pods can run in 3 zones.
         conditional: bool,
         pause_measured: bool,
         loss_causes: &'a [LossCause],
         /// The codes of the lint findings that report message loss.
         loss_findings: Vec<String>,
         worst_nodes: &'a [String],
-        /// Present only if the outcome is that of the failure of any one zone.
+        /// Present only if the report answers "what if any one zone fails?".
         #[serde(skip_serializing_if = "Option::is_none")]
         any_zone: Option<&'a AnyZone>,
         pending_pods: &'a [String],
@@ -343,7 +343,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     struct AssumptionEntry<'a> {
         #[serde(flatten)]
         assumption: &'a Assumption,
-        /// True if the verdict depends on this assumption.
+        /// True if this assumption has an "only if" clause, which qualifies the verdict.
         condition: bool,
         text: String,
     }

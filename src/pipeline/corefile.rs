@@ -87,8 +87,9 @@ pub fn merge_corefile(
 
 /// Puts the merged `corefile` back into the input that contained the old one.
 fn merge_result(input: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
+    // `input.with(text)` returns the whole input, with its Corefile replaced by `text`.
     let (old_input, new_input) = (input.with(&input.corefile)?, input.with(&corefile)?);
     // A quoted Corefile is one long line in its manifest, so the diff compares only the Corefiles.
-    let compared = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (old_input, new_input.clone()) };
-    Ok(MergedCorefile { text: new_input, compared })
+    let to_diff = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (old_input, new_input.clone()) };
+    Ok(MergedCorefile { text: new_input, compared: to_diff })
 }

@@ -22,6 +22,7 @@ pub(super) fn find_anti_affinity_conflict(
 ) -> Option<Message> {
     let workload = target.workload;
     let is_large_group = inventory.large_group(workload).is_some();
+    // Comparing all workloads of a very large broker group is too slow, so check only this workload's own Pods.
     let group = if is_large_group { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
     let definite_conflict =
         shared_node_conflict(inventory, &group).or_else(|| node_count_conflict(inventory, workload));

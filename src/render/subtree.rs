@@ -6,7 +6,7 @@ use minijinja::value::Object;
 use crate::yaml::{self, Entry, Node};
 pub(super) use crate::yaml::{list as sequence, mapping};
 
-/// A YAML tree that templates can write only through the filters in `filters`.
+/// A YAML tree that is opaque to templates. To output it as YAML, a template must use a filter from module `filters`.
 #[derive(Debug)]
 pub(super) struct Subtree(pub(super) Node);
 

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::rmq;
 
 const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
+/// The verdict for a survived failure. Followed by `\n`, it also asserts that no "only if" condition follows.
 const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
 const OUTAGE_VERDICT: &str = "producers cannot send until recovery";
 /// The exit code of `rmq survives` if the cluster survives the failure.

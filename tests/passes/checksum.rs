@@ -97,20 +97,22 @@ fn unmounted_keys_do_not_affect_the_checksum() {
     assert_eq!(run_pass("checksum", &unused).text, unused);
 }
 
+/// The pass adds no checksum if the chart already restarts Pods on a config change, with a checksum or Reloader.
+/// The chart's checksum does not cover edits by other passes, so the pass adds its own after such an edit.
 #[test]
 fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
     let chart_checksum = "\n      annotations: {checksum/config: abc}";
-    let missing = broker_manifests("brokerId=0", "").replace("{name: c}", "{name: d}");
+    let without_config_map = broker_manifests("brokerId=0", "").replace("{name: c}", "{name: d}");
     check_pass(
         "checksum",
         vec![
             Case {
-                name: "the chart's own",
+                name: "the chart has its own checksum annotation",
                 stream: broker_manifests("brokerId=0", chart_checksum),
                 expected: Expected::Unchanged,
             },
             Case {
-                name: "a reloader",
+                name: "the workload has a Reloader annotation",
                 stream: broker_manifests("brokerId=0", "").replacen(
                     "  name: b\n",
                     "  name: b\n  annotations: {reloader.stakater.com/auto: 'true'}\n",
@@ -119,8 +121,8 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
                 expected: Expected::Unchanged,
             },
             Case {
-                name: "not in the stream",
-                stream: missing,
+                name: "the mounted ConfigMap is not in the input",
+                stream: without_config_map,
                 expected: Expected::Skipped("ConfigMap d is not in the input"),
             },
             Case {

@@ -35,6 +35,7 @@ fn install_notes_chown_the_store_directory_on_each_eligible_node() {
             .manifests
             .unwrap()
             .next_steps(&ApplyCommands::piped("rmq render …"), Language::English);
+        // Override key 0 is the broker group. `rocketmq-broker-1` is its second Pod, on node b if volumes are local.
         let directory = "/var/lib/rocketmq/default/rocketmq-broker-1";
         let line = format!("{node}: mkdir -p {directory} && chown 1000:1000 {directory}");
         assert!(steps.contains(&line), "{kind}\n{steps}");

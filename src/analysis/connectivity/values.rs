@@ -12,13 +12,13 @@ use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 /// describe the manifests before and after the user's patches.
 pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
     let mut external = declared.external;
-    let (before, after) = (&unpatched.external, &patched.external);
-    let is_changed_by_patches =
-        *before.exposure != *after.exposure || *before.advertise != *after.advertise || *before.domain != *after.domain;
+    let is_changed_by_patches = *unpatched.external.exposure != *patched.external.exposure
+        || *unpatched.external.advertise != *patched.external.advertise
+        || *unpatched.external.domain != *patched.external.domain;
     if is_changed_by_patches {
-        external.exposure.value = *after.exposure;
-        external.advertise.value = *after.advertise;
-        external.domain.value.clone_from(&after.domain);
+        external.exposure.value = *patched.external.exposure;
+        external.advertise.value = *patched.external.advertise;
+        external.domain.value.clone_from(&patched.external.domain);
     }
     let mut endpoints = merge_endpoints(declared.endpoints, &unpatched.endpoints, &patched.endpoints);
     let mut services = merge_endpoints(declared.services, &unpatched.services, &patched.services);

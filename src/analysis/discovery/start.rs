@@ -109,7 +109,7 @@ impl StartCommand {
         }
     }
 
-    /// Finds the programs in a `sh -c` script. In each, `behind` is the offset at which its arguments begin.
+    /// Finds the programs in a `sh -c` script, and records where each command and its arguments begin in the script.
     fn from_script(script_line: ShellLine, has_command: bool) -> Self {
         let script = shell::read(&script_line.text);
         let last = script.commands.len().saturating_sub(1);
@@ -120,6 +120,7 @@ impl StartCommand {
             // The command ends with the program's arguments, so the token just before them is the program name.
             let name_index = command.words.len().checked_sub(program.arguments.len() + 1)?;
             let name_end = command.places.get(name_index)?.end; // `places` holds the byte range of each word.
+            // `Program::behind` is the byte offset just after the program name, where the arguments begin.
             Some(Program { is_last, range: command.range.clone(), behind: name_end, ..program.split_arguments() })
         };
         let programs = script.commands.iter().enumerate().filter_map(to_program).collect();

@@ -194,11 +194,12 @@ fn parse_volume_source(volume: &Node) -> VolumeSource {
 /// Builds an ID from the fields that identify external storage. Other fields are ignored, because the API server fills
 /// in defaults for some of them.
 fn remote_storage_id(volume: &Node) -> String {
-    const FIELDS: [&str; 10] =
+    // The fields that locate the storage in volume sources such as `nfs`, `iscsi`, `rbd` and cloud disks.
+    const ID_FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
     let sources = volume.as_mapping().into_iter().flat_map(Mapping::iter);
     let values =
-        sources.flat_map(|source| FIELDS.iter().filter_map(|field| source.value.get(field)?.scalar_to_string()));
+        sources.flat_map(|source| ID_FIELDS.iter().filter_map(|field| source.value.get(field)?.scalar_to_string()));
     values.map(|value| value + "/").collect()
 }
 

@@ -109,12 +109,14 @@ impl ServerConfig {
 
     /// Returns true if `key` is certainly unset or empty.
     pub(super) fn lacks_key(&self, key: &str) -> bool {
+        // The keys of a file with invalid JSON are unknown.
         if self.json_error.is_some() {
             return false;
         }
         match &self.completeness {
             Completeness::Complete | Completeness::PerPod => self.value(key).is_none_or(str::is_empty),
-            // A start script can set only the keys that occur in its own text or in its inputs.
+            // `inputs` is the text of the start script and of everything that it reads, or `None` if that is unknown.
+            // The script cannot set a key that never occurs in this text.
             Completeness::Scripted(inputs) => inputs.as_ref().is_some_and(|text| !text.contains(&normalize_key(key))),
             Completeness::Unknown => false,
         }

@@ -69,7 +69,8 @@ pub(super) struct FindingCollector {
 }
 
 impl FindingCollector {
-    /// Records a diagnostic. A warning or error also gets a `Finding`, whose message is shared with equal findings.
+    /// Records a diagnostic. A warning or error also gets a `Finding`. To save memory, findings with equal messages
+    /// point to one `Arc<Message>`.
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
         let mut finding = None;

@@ -170,7 +170,7 @@ pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
     };
     let retention = store.retention;
     let bytes_per_second = traffic.broker_bytes_per_second(pair.new.side);
-    let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
+    let Some(seconds) = retention.seconds_kept_if_full(bytes_per_second) else {
         return Verdict::Harmless("the volume holds the longer retention at the stated traffic");
     };
     let message = msg!(
@@ -225,22 +225,23 @@ fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64
     // Kubernetes rejects a smaller volume, so the brokers keep the old size.
     let old = old_store.retention;
     let new = Retention { volume_bytes: new_store.retention.volume_bytes.max(old.volume_bytes), ..new_store.retention };
-    // `shortened_seconds` is `None` if the volume holds the whole retention period.
-    let new_seconds = new.shortened_seconds(new_rate)?;
-    let old_shortened = old.shortened_seconds(old_rate);
-    let was_too_small = old_shortened.is_some();
+    // `seconds_kept_if_full` is `None` if the volume holds the whole retention period.
+    let new_seconds = new.seconds_kept_if_full(new_rate)?;
+    let old_seconds_if_full = old.seconds_kept_if_full(old_rate);
+    let was_too_small = old_seconds_if_full.is_some();
     if !new_store.deletes_early {
         let already_rejected_messages = was_too_small && !old_store.deletes_early;
         let is_worse = !already_rejected_messages || new_rate > old_rate;
         let message = msg!("At this traffic, the volumes fill up before messages expire: brokers then reject messages");
         return is_worse.then(|| volume_effect(Severity::Stop, message, new, new_rate).into());
     }
-    // The derived batch grows in whole files, which can cost about 1% of the retention when a volume grows slightly.
-    let is_expansion = new.volume_bytes > old.volume_bytes && is_batch_small(new);
-    if is_expansion && was_too_small && new_rate <= old_rate && new.limit_percent >= old.limit_percent {
+    // `rmq` derives `deleteFileBatchMax` from the volume size, in whole files. A slightly larger volume can therefore
+    // delete one more file at a time, and lose about 1% of the retention. Do not report that as a regression.
+    let grows_with_small_batch = new.volume_bytes > old.volume_bytes && is_batch_small(new);
+    if grows_with_small_batch && was_too_small && new_rate <= old_rate && new.limit_percent >= old.limit_percent {
         return None;
     }
-    let old_seconds = match old_shortened {
+    let old_seconds = match old_seconds_if_full {
         Some(seconds) if old_store.deletes_early => seconds,
         _ => old.seconds(),
     };

@@ -132,13 +132,13 @@ fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     let has_arg = |field: &str, arg: &str| {
         containers.iter().any(|container| container.items(field).iter().any(|item| item == arg))
     };
-    // The benchmark ran without TLS and ACL, both of which slow down a switchover.
     let has_acl = component
         .config_files_or_templates()
         .iter()
         .any(|file| resource.side.inventory.setting(*file, "authenticationEnabled").is_some());
     let analysis = &resource.side.analysis;
     let group = analysis.group_of_pod(workload, &workload.pod_name(0));
+    // The benchmark ran without TLS and ACL, both of which slow down a switchover.
     analysis.is_measured
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
@@ -150,7 +150,7 @@ fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
 struct RolloutOutage<'a> {
     comparison: &'a Comparison<'a>,
     /// The number of Pods that are down in each broker group, keyed by the group's index.
-    down: BTreeMap<usize, u32>,
+    down_by_group: BTreeMap<usize, u32>,
     /// The broker groups whose master restarts without a failover.
     masterless_groups: BTreeSet<usize>,
     /// For each role, the total number of Pods and the number that are down.
@@ -164,7 +164,7 @@ impl<'a> RolloutOutage<'a> {
     fn new(comparison: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
         let mut outage = Self {
             comparison,
-            down: BTreeMap::new(),
+            down_by_group: BTreeMap::new(),
             masterless_groups: BTreeSet::new(),
             pods_by_role: BTreeMap::new(),
             writable_namespaces: BTreeSet::new(),
@@ -174,19 +174,19 @@ impl<'a> RolloutOutage<'a> {
             *total = total.saturating_add(comparison.new.inventory.workload(component).map_or(0, Workload::count));
         }
         for rollout in rollouts {
-            let down = rollout.max_pods_down(comparison);
+            let pods_down = rollout.max_pods_down(comparison);
             for component in comparison.new.inventory.components_of(rollout.new) {
                 let (_, role_down) = outage.pods_by_role.entry(component.role).or_default();
-                *role_down = role_down.saturating_add(down);
+                *role_down = role_down.saturating_add(pods_down);
             }
-            // Without failover, the master has the lowest ordinal, so assume the worst case: the lowest ordinals are
-            // down.
+            // Without failover, the master has the lowest ordinal, so assume the worst case: count Pods as down from
+            // the lowest updated ordinal (`partition`) upwards. Any remainder is unready Pods below the partition.
             let first_updated = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
             let ordinals = (first_updated..rollout.new.pods()).chain(0..first_updated);
-            for ordinal in ordinals.take(usize::try_from(down).unwrap_or(usize::MAX)) {
+            for ordinal in ordinals.take(usize::try_from(pods_down).unwrap_or(usize::MAX)) {
                 let pod = rollout.new.pod_name(ordinal);
                 let Some((index, group)) = comparison.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
-                *outage.down.entry(index).or_default() += 1;
+                *outage.down_by_group.entry(index).or_default() += 1;
                 if group.is_static_master(&pod) {
                     outage.masterless_groups.insert(index);
                 }
@@ -204,7 +204,7 @@ impl<'a> RolloutOutage<'a> {
     /// Returns true if the broker group at `index` loses its master without a failover, or loses its write quorum.
     fn is_group_unwritable(&self, index: usize, group: &ReplicaGroup) -> bool {
         self.masterless_groups.contains(&index)
-            || group.size().saturating_sub(self.down.get(&index).copied().unwrap_or(0)) < group.quorum
+            || group.size().saturating_sub(self.down_by_group.get(&index).copied().unwrap_or(0)) < group.quorum
     }
 
     /// Returns how many Pods of a role exist, and how many of them stay up.

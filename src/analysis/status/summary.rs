@@ -39,7 +39,7 @@ pub(super) fn sentences(
     std::iter::once(health_sentence).chain(consumer_sentence).collect()
 }
 
-/// Describes the state of producers. Ignored checks count too, so that ignoring a check cannot make this untrue.
+/// Describes the state of producers. Uses all checks, including ignored ones, so that the sentence stays accurate.
 fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message {
     let blocked = outcomes.iter().flat_map(|outcome| &outcome.blocked_groups).map(String::as_str).collect_set();
     if blocked.len() == topology.groups.len() && topology.has_routes {

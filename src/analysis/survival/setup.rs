@@ -85,7 +85,7 @@ fn push_unique<T: PartialEq>(list: &mut Vec<T>, item: T) {
     }
 }
 
-/// Diagnostic codes from this number on are about access control, which does not affect the outcome of a failure.
+/// The lowest code of the security rules (RMQ700). Security findings do not affect the outcome of a failure.
 const FIRST_SECURITY_CODE: u16 = 700;
 
 impl Setup {

@@ -143,10 +143,10 @@ fn take_message_type(fields: &mut MappingReader<'_>) -> MessageType {
 }
 
 /// Returns the entry in `topics` for one topic, or `None` if the topic allows neither producing nor consuming.
-/// Queue counts are summed over all brokers, and permissions are intersected.
-fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Value> {
-    let first = brokers.first()?;
-    for other in brokers {
+/// `configs` holds the topic's config on each broker. Queue counts are summed, and permissions are intersected.
+fn to_value(name: &str, configs: &[Topic], warnings: &mut Warnings) -> Option<Value> {
+    let first = configs.first()?;
+    for other in configs {
         if other.permission != first.permission {
             warnings.add_with_detail(Reason::BrokersDiffer, name, "perm");
         }
@@ -154,10 +154,10 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
             warnings.add_with_detail(Reason::BrokersDiffer, name, "message.type");
         }
     }
-    let total = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
+    let total = |count: fn(&Topic) -> Option<i64>| configs.iter().filter_map(count).reduce(i64::saturating_add);
     let read_queues = total(|topic| topic.read_queues.or(topic.write_queues));
     let write_queues = total(|topic| topic.write_queues);
-    let mut permission = brokers.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
+    let mut permission = configs.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
     // Regardless of `perm`, consuming needs a read queue, and producing needs a write queue.
     if read_queues == Some(0) {
         permission &= !PERM_READ;
@@ -174,8 +174,8 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
             return None;
         }
     };
-    let queues = queues_value(name, brokers, read_queues, write_queues, warnings);
-    if brokers.iter().any(|topic| topic.message_type == MessageType::Fifo) {
+    let queues = queues_value(name, configs, read_queues, write_queues, warnings);
+    if configs.iter().any(|topic| topic.message_type == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);
     }
     let message_type =
@@ -187,12 +187,12 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
 /// Warns if the count is unknown or too high, or if the two totals differ.
 fn queues_value(
     name: &str,
-    brokers: &[Topic],
+    configs: &[Topic],
     read_queues: Option<i64>,
     write_queues: Option<i64>,
     warnings: &mut Warnings,
 ) -> Value {
-    if brokers.iter().any(|topic| topic.write_queues.is_none()) {
+    if configs.iter().any(|topic| topic.write_queues.is_none()) {
         warnings.add(Reason::QueuesUnknown, name);
     } else if let (Some(read), Some(write)) = (read_queues, write_queues)
         && read != write

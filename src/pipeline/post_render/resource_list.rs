@@ -169,8 +169,8 @@ impl PostRenderer<'_> {
     /// Renders a `RocketMQCluster`, and plans where its objects go.
     ///
     /// `index` is the cluster's position among the items, or `None` if the cluster is the `functionConfig`.
-    /// The objects normally replace the cluster's item. If the item is marked as local config, they follow it.
-    /// The objects of a `functionConfig` go at the end of the list.
+    /// The rendered objects normally replace the cluster's item. An item that is marked as local config is kept, and
+    /// the objects are inserted after that item. The objects of a `functionConfig` go at the end of the list.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
         let add_test_hook = false;
         let expanded = expand::expand(self.sources, to_values_input(list, node), self.release, add_test_hook);
@@ -188,7 +188,7 @@ impl PostRenderer<'_> {
             .without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
         let keeps_cluster_item = index.is_none() || documents::is_local_config(node);
         if keeps_cluster_item {
-            // An object that an earlier run rendered updates its item, and is not inserted again.
+            // If the list already has an object from an earlier run, update that item instead of adding a duplicate.
             objects.retain(|object| !update_existing_item(list, object, items));
         }
         let Some(index) = index else { return items.appended.append(&mut objects) };

@@ -142,8 +142,8 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
 
 /// Makes the changes independent of each other, so that all can be planned against the original text.
 ///
-/// The path of each `Set` is cut after its first missing key or index. If several `Set` changes then have the same
-/// path, they are merged.
+/// The path of each `Set` is cut after the first key or index that does not exist in `before`. If several `Set`
+/// changes then have the same path, they are merged.
 fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<Change> {
     let mut merged: Vec<Change> = Vec::new();
     let mut index_by_path: BTreeMap<String, usize> = BTreeMap::new();

@@ -206,6 +206,7 @@ fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
 
 fn read_secrets(broker_home: &Path) -> Result<Vec<Value>> {
     let text = fs::read_to_string(broker_home.join("secrets.yaml"))?;
+    // `split` needs a source ID only to label locations. No diagnostic is printed here, so the source can be empty.
     let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
     let mut secrets = Vec::new();
     for document in rmq::k8s::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {

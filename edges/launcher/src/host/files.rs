@@ -83,7 +83,8 @@ impl Host {
         metadata.map(|metadata| descriptors::filetype_and_size(&metadata)).map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Creates the output directory. Also creates missing parent directories, because the guest cannot access them.
+    /// Creates the output directory and its missing parents. The guest can access nothing above the output directory,
+    /// so it cannot create the parents itself.
     pub(super) fn create_directory(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
         match self.resolve(dir_fd, path)? {
             (preopen, ResolvedPath::Root(path)) if preopen.allows(Permission::WriteDirectory) => {

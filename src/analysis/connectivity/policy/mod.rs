@@ -205,7 +205,7 @@ impl RulePort {
         let range = match (value("port"), value("endPort")) {
             (Some(Value::Int(first)), Some(Value::Int(last))) => PortRange::Numbers(*first, *last),
             (Some(Value::Int(port)), _) => PortRange::Numbers(*port, *port),
-            // A named port, or else no port at all, which matches every port.
+            // `port` is either a name or absent. An entry without `port` matches every port.
             _ => node
                 .get("port")
                 .and_then(Node::as_str)

@@ -85,7 +85,8 @@ impl ModelBuilder<'_> {
         }
     }
 
-    /// Returns the RocketMQ version from the image tag. An unofficial image falls back to the version label of `rmq`.
+    /// Returns the RocketMQ version from the image tag. If the tag of an unofficial image has no version, uses the
+    /// version label that `rmq` puts on the workloads that it renders.
     fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
         let image = image.ok_or("its container has no image")?;
         let version = if image.is_official() {
@@ -109,10 +110,12 @@ impl ModelBuilder<'_> {
     }
 }
 
-/// Returns true if the Pods cannot share a node: they are pinned to different nodes, or need the same host ports.
+/// Returns true if a Pod of `workload` can never share a node with another Pod of `other`.
+///
+/// - Same workload: it has only one Pod, or it uses the host network, where its Pods would need the same ports.
+/// - Different workloads: both are pinned, to different nodes.
 fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
     if std::ptr::eq(workload, other) {
-        // Within one workload: there is no second Pod, or two Pods on one node would need the same host ports.
         return workload.count() == 1 || workload.is_on_host_network;
     }
     workload.node.is_some() && other.node.is_some() && workload.node != other.node

@@ -254,7 +254,8 @@ impl RemovedPods<'_> {
         effect.help(help).with_guide("groups.md").into()
     }
 
-    /// Returns how many of a broker group's old Pods remain, and the write quorum of their new group (0 if none does).
+    /// Returns how many of a broker group's old Pods remain, and the write quorum of their new group.
+    /// Returns `(0, 0)` if no Pod remains.
     fn survivors_and_quorum(&self, old_pods: &[String]) -> (usize, u32) {
         let new = &self.comparison.new.analysis;
         let mut new_groups = old_pods.iter().filter_map(|pod| new.find_matching_group(self.workload, pod)).peekable();

@@ -118,6 +118,8 @@ fn check_quantity(text: &str) -> Result<(), FormatError> {
 fn has_known_suffix_ignoring_case(text: &str) -> bool {
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let suffix = text.get(number.len()..).unwrap_or_default().to_ascii_lowercase();
+    // `M` and `m` are omitted because both are valid, so their case is never the fault.
+    // `E` is omitted too: a trailing `e` may instead be an incomplete exponent, as in `2e3`.
     let valid_suffixes = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "G", "T", "P"];
     valid_suffixes.iter().any(|valid| valid.to_ascii_lowercase() == suffix)
 }

@@ -189,7 +189,7 @@ impl<'a> InstallTest<'a> {
     fn check_objects_exist(&self) -> Result<()> {
         let values = self.shell.dir.join("wanted.yaml");
         std::fs::write(&values, &self.instructions.values)?;
-        let values = values.to_str().context("a path that is no text")?;
+        let values = values.to_str().context("the path is not valid UTF-8")?;
         let objects = manifest::render(
             &self.shell.testbed.tools,
             &self.instructions.name,

@@ -70,7 +70,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Sends one message, and returns true if the broker acknowledges it.
 fn is_writable(clients: &Traffic) -> Result<bool> {
-    // Send to the topic named after the broker group, which every broker creates automatically.
+    // Every broker automatically creates a topic with the name of its broker group. Send to that topic.
     let sent = clients.driver().send(BROKER_GROUP, 1, Duration::ZERO, Duration::from_secs(30))?;
     Ok(sent.acknowledged > 0)
 }

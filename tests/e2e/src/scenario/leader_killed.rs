@@ -11,7 +11,7 @@ use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
-    description: "kill -9 of the master without a restart, and of its successor with one: no acknowledged message is lost",
+    description: "kill -9 of the master (kept down), then its successor (restarted): no acknowledged message is lost",
     tier: RunTier::All,
     tools: &[],
     run,
@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
 pub const WITH_CONTROLLERS: Scenario = SCENARIO
     .with_controllers(
         "master-killed",
-        "controller mode on 5.5.0: kill -9 of the master without a restart, and of its successor with one",
+        "controller mode on 5.5.0: kill -9 of the master (kept down), then of its successor (restarted)",
     )
     .only_in_full_runs();
 

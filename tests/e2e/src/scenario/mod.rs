@@ -100,7 +100,7 @@ pub struct Scenario {
     pub run: fn(&mut Harness, &mut Measurements) -> Result<()>,
 }
 
-/// RocketMQ 5.5.0. For a scenario that requires it, the shared cluster runs in controller mode.
+/// RocketMQ 5.5.0. If a scenario lists this tool in `tools`, the shared cluster runs in controller mode.
 pub const ROCKETMQ_5: Tool = Tool::RocketMq("5.5.0");
 
 impl Scenario {

@@ -64,10 +64,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Pops messages without acknowledging them. Returns the revive service's offset once the master has scheduled a retry.
+/// Pops messages without acknowledging them, and returns the resulting consumer offsets of the revive service.
 ///
-/// The test does not commit the revive offset directly. That would require the revive consumer group, which brokers
-/// never create themselves.
+/// The broker's revive service schedules a retry for each unacknowledged pop, and tracks its progress as a consumer
+/// offset. The test cannot commit that offset directly: a commit needs the consumer group to exist, and brokers never
+/// create the revive group.
 fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<ConsumerOffsets> {
     let consumer_group = "pop-consumers";
     topics::create_and_await_sync(

@@ -143,16 +143,16 @@ pub struct SurvivesPrediction {
     pub groups: Vec<GroupPrediction>,
 }
 
-/// The prediction for broker groups with the same outcome.
+/// One entry of `groups` in the `rmq survives` report. Broker groups with the same outcome share one entry.
 #[derive(Debug, Deserialize)]
 pub struct GroupPrediction {
     /// The number of brokers that remain in each group.
     pub left: usize,
 }
 
-/// The time added to a predicted pause, because the two test cores are slower than the prediction assumes.
+/// How much longer than predicted a pause may last. The test cluster shares two CPU cores, so it recovers slowly.
 pub const PAUSE_TOLERANCE: Duration = Duration::from_secs(10);
-/// How long the master may still acknowledge messages that were already replicated.
+/// How long after the failure the master may still acknowledge in-flight messages that it had already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 /// How long the test checks that nothing is acknowledged, if `rmq survives` predicts that sending stops.
 const OUTAGE_TIME: Duration = Duration::from_secs(25);

@@ -34,14 +34,14 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_COORDINATOR: Scenario = Scenario {
     name: "upgraded-coordinator",
-    description: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
+    description: "like `upgraded`, but from a later rmq version that rendered coordinator sidecars and a topics Job",
     run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, None),
     ..SCENARIO
 };
 
 pub const BY_HELM: Scenario = Scenario {
     name: "upgraded-helm",
-    description: "`upgraded` with Helm 3, which deletes the ConfigMap of the old brokers while they still run",
+    description: "like `upgraded`, but with Helm 3, which deletes the old ConfigMap while the old brokers still run",
     tools: &[ROCKETMQ_5, Tool::Helm],
     run: |harness, measured| run(harness, measured, OLDEST_RELEASE, Some(&Helm::v3(&harness.testbed)?)),
     ..SCENARIO
@@ -49,7 +49,7 @@ pub const BY_HELM: Scenario = Scenario {
 
 pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
     name: "upgraded-coordinator-helm",
-    description: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
+    description: "like `upgraded-coordinator`, but with Helm 4, which also deletes the old ConfigMap",
     run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, Some(&Helm::v4(&harness.testbed)?)),
     ..BY_HELM
 };

@@ -14,8 +14,8 @@ pub(crate) const CODE: Code = Code { number: 602, name: "host-path" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
-/// Reports broker and controller stores on `hostPath` volumes. `model.road` is the kind of input, values or manifests,
-/// which also selects the help text.
+/// Reports broker and controller stores on `hostPath` volumes. The help text for brokers depends on whether the input
+/// is values or manifests (`model.road`).
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.brokers.iter().filter_map(|brokers| brokers.store.as_ref().ok());
     for store in stores.filter(|store| store.value == PersistenceType::HostPath) {

@@ -51,7 +51,7 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
         return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed_gib)));
     }
     // `None` means that the volume holds the whole retention period.
-    let Some(kept_seconds) = retention.shortened_seconds(bytes_per_second) else {
+    let Some(kept_seconds) = retention.seconds_kept_if_full(bytes_per_second) else {
         return check_deletion_rate(cluster, traffic, bytes_per_second);
     };
     let (size, kept_duration) = (&cluster.brokers.persistence.size, approximate_duration(kept_seconds));

@@ -116,8 +116,9 @@ fn has_legacy_maped_spelling(key: &str) -> bool {
 /// Returns a phrase such as "was removed in 5.0.0" that explains why a RocketMQ version does not read a key.
 pub(crate) fn describe_key_absence(absence: Absence) -> Message {
     match absence {
-        Absence::Until(version) => msg!("was added in {}", version),
-        Absence::Since(version) => msg!("was removed in {}", version),
+        // The variants describe the absence: a key is absent until it is added, and absent since it was removed.
+        Absence::Until(added_in) => msg!("was added in {}", added_in),
+        Absence::Since(removed_in) => msg!("was removed in {}", removed_in),
     }
 }
 

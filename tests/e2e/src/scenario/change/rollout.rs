@@ -38,7 +38,8 @@ pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
             if states.get(uid) != Some(state) {
                 log_progress(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
             }
-            // Only the first time that a Pod is seen unready or ready counts as progress, so a crash loop stalls.
+            // A Pod resets the stall deadline at most twice: when first seen unready, and when first seen ready.
+            // A Pod in a crash loop therefore cannot postpone the timeout.
             let is_first_time = seen_readiness.insert((uid.clone(), state.is_ready));
             if is_first_time {
                 stall = Deadline::new(STALL_TIMEOUT);

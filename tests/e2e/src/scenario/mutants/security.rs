@@ -40,6 +40,7 @@ const WRONG_CREDENTIALS_SECRET: &str = "stranger";
 /// The time to wait for a fault's effect, or for recovery. A healthy server recovers in half this time.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
+/// Installs a cluster with ACL and TLS, then injects four faults in turn and checks that each is detected.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, authority) = install_and_check_access(harness, measured)?;
     Assertion::ExternalSends.label_error(detect_wrong_node_port(&release, &authority))?;
@@ -66,7 +67,7 @@ fn with_injected_fault(
         changed.map(|(faulty, original)| (faulty.clone(), original.clone())).unzip();
     ensure!(!faulty_objects.is_empty(), "the edit changes nothing");
     release.apply(&faulty_objects)?;
-    let outcome = detect().with_context(|| format!("nobody finds {fault}"));
+    let outcome = detect().with_context(|| format!("fault not detected: {fault}"));
     release.apply(&original_objects)?;
     outcome
 }

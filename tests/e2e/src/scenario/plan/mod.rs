@@ -66,10 +66,10 @@ impl Plan {
     /// Runs `rmq plan` with additional flags. `files` holds the old file and then the new file.
     pub fn run(tools: &Tools, files: &[impl AsRef<Path>; 2], flags: &[&str]) -> Result<Self> {
         let [old_file, new_file] = files;
-        let old = old_file.as_ref().to_str().context("a path that is no text")?;
-        let new = new_file.as_ref().to_str().context("a path that is no text")?;
+        let old = old_file.as_ref().to_str().context("the path is not valid UTF-8")?;
+        let new = new_file.as_ref().to_str().context("the path is not valid UTF-8")?;
         let printed = manifest::run_rmq(tools, &[&["plan", old, new, "-o", "json"], flags].concat(), "")?;
-        serde_json::from_str(&printed).context("rmq plan prints something else")
+        serde_json::from_str(&printed).context("cannot parse the JSON output of rmq plan")
     }
 
     /// Returns the objects that the API server will reject, according to the plan.
@@ -96,7 +96,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             .with_context(|| description.to_owned())?;
         mismatches.extend(change_mismatches.into_iter().map(|mismatch| format!("{description}: {mismatch}")));
     }
-    ensure!(count > 0, "there are no changes");
+    ensure!(count > 0, "{CHANGE_CASES_PATH} contains no cases");
     measured.notes.push(format!("{count} changes"));
     let examples = example_paths(testbed)?;
     for example in &examples {

@@ -42,7 +42,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let toolbox = await_toolbox(release)?;
     let status = StatusPipeline::new(&release.testbed, &toolbox);
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(PAUSE_MS), None)?;
-    // The JVMs compile the send path first.
+    // Wait for JIT warm-up in the producer and the brokers, so that it does not inflate the first baseline.
     std::thread::sleep(BASELINE_TIME * 2);
 
     let (mut baselines, mut collections) = (Vec::new(), Vec::new());
