@@ -14,26 +14,30 @@ pub(super) fn allocate(size: Option<u64>, max_bytes: u64) -> Vec<u8> {
     let mut buffer = Vec::new();
     // If the reservation fails, for example under `ulimit -v`, the buffer grows as needed.
     let _ = buffer.try_reserve_exact(usize::try_from(expected_bytes + 1).unwrap_or(0));
-    // A partly filled huge page would waste memory, so use them only if the input is known to fill the buffer.
+    // Mapping pages in advance wastes memory, unless the input is known to fill the buffer.
     #[cfg(target_os = "linux")]
     if size.is_some() {
-        request_huge_pages(&mut buffer);
+        const HUGE_PAGE_BYTES: usize = 2 << 20;
+        /// The largest regular page size of the supported architectures.
+        const PAGE_BYTES: usize = 64 << 10;
+        advise(&mut buffer, libc::MADV_HUGEPAGE, HUGE_PAGE_BYTES);
+        advise(&mut buffer, libc::MADV_POPULATE_WRITE, PAGE_BYTES);
     }
     buffer
 }
 
-/// Asks Linux to back the spare capacity of `buffer` with transparent huge pages. The kernel may ignore the request.
+/// Calls `madvise` for the whole pages of size `page_bytes` in the spare capacity of `buffer`.
+/// A kernel that does not support the advice rejects it, which only costs time.
 #[cfg(target_os = "linux")]
 #[expect(unsafe_code, reason = "the standard library has no madvise")]
-fn request_huge_pages(buffer: &mut Vec<u8>) {
-    const HUGE_PAGE_BYTES: usize = 2 << 20;
+fn advise(buffer: &mut Vec<u8>, advice: libc::c_int, page_bytes: usize) {
     let spare = buffer.spare_capacity_mut();
-    let aligned_start = spare.as_ptr().align_offset(HUGE_PAGE_BYTES);
+    let aligned_start = spare.as_ptr().align_offset(page_bytes);
     let aligned = spare.get_mut(aligned_start..).unwrap_or_default();
-    let length = aligned.len() / HUGE_PAGE_BYTES * HUGE_PAGE_BYTES;
+    let length = aligned.len() / page_bytes * page_bytes;
     if length > 0 {
-        // SAFETY: the range is inside the buffer's allocation, and this advice does not change its contents.
-        unsafe { libc::madvise(aligned.as_mut_ptr().cast(), length, libc::MADV_HUGEPAGE) };
+        // SAFETY: the range is inside the buffer's allocation, and holds no initialised data.
+        unsafe { libc::madvise(aligned.as_mut_ptr().cast(), length, advice) };
     }
 }
 
