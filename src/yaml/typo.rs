@@ -218,14 +218,14 @@ fn detect_malformed_key(line: &str) -> Option<ParseError> {
 /// Returns true if YAML would read the ASCII character `intended` as syntax when it follows the text `before`.
 fn would_be_yaml_syntax(before: &str, intended: char) -> bool {
     let trimmed = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
-    let follows_list_dash = trimmed.trim_start() == "-";
-    let starts_token = trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || follows_list_dash;
-    let is_in_value = before.contains(": ");
-    let is_in_flow_collection = before.contains(['[', '{']);
+    // These scan the line, so evaluate them only on demand: the caller may test every character of a long line.
+    let starts_token = || trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || trimmed.trim_start() == "-";
+    let is_in_value = || before.contains(": ");
+    let is_in_flow_collection = || before.contains(['[', '{']);
     match intended {
-        DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => starts_token,
-        ':' => !is_in_value,
-        ',' | '[' | ']' | '{' | '}' => starts_token || is_in_flow_collection,
+        DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => starts_token(),
+        ':' => !is_in_value(),
+        ',' | '[' | ']' | '{' | '}' => starts_token() || is_in_flow_collection(),
         _ => false,
     }
 }

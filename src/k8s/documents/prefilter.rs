@@ -179,7 +179,7 @@ fn prefix_matches<'a>(text: impl Iterator<Item = &'a u8>, keyword: impl Iterator
         .all(|(left, right)| left.eq_ignore_ascii_case(right))
 }
 
-/// Returns true if `text` could supply the `m` of `mq`. That is the case if it ends in `m` or in a variable `$(NAME)`.
+/// Returns true if `text` ends in `m`, or in a variable `$(NAME)` whose value may. A following `q` then forms `mq`.
 /// Trailing quotes and backslashes are ignored.
 fn may_end_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))

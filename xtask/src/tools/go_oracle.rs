@@ -5,7 +5,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
 use super::go;
@@ -96,7 +96,9 @@ fn server_block_lines(result: &Value) -> Vec<String> {
 /// Parses each text with the CoreDNS parser.
 pub fn parse_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
     let results = process::output_with_input(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
-    Ok(serde_json::from_slice(&results)?)
+    let results: Vec<Value> = serde_json::from_slice(&results)?;
+    ensure!(results.len() == texts.len(), "the oracle returned {} results for {} inputs", results.len(), texts.len());
+    Ok(results)
 }
 
 /// Checks or updates the golden file for the YAML writer's output. Returns its path if it is stale.
@@ -118,6 +120,7 @@ pub fn parse_yaml_streams(oracle: &Path, inputs: &[&str]) -> Result<Vec<ParsedYa
 /// Returns the oracle's raw output for each input: one line per document, and one for an error.
 fn raw_yaml_results(oracle: &Path, inputs: &[&str]) -> Result<Vec<Vec<String>>> {
     let results: Vec<String> = serde_json::from_slice(&run_oracle(oracle, serde_json::to_vec(inputs)?)?)?;
+    ensure!(results.len() == inputs.len(), "the oracle returned {} results for {} inputs", results.len(), inputs.len());
     Ok(results.iter().map(|result| result.split_terminator('\n').map(str::to_owned).collect()).collect())
 }
 

@@ -67,10 +67,7 @@ mod tests {
     fn generates_enough_distinct_cases() {
         let cases = random_cases(1).unwrap();
         let count = |expected_outcome| cases.iter().filter(|case| case.expected_outcome == expected_outcome).count();
-        assert_eq!(
-            (count(ExpectedOutcome::Renders), count(ExpectedOutcome::Fails)),
-            (VALID_CASE_COUNT, INVALID_CASE_COUNT)
-        );
+        assert_eq!((count(ExpectedOutcome::Renders), count(ExpectedOutcome::Fails)), (200, 50));
         let calls: std::collections::BTreeSet<String> =
             cases.iter().map(|case| case.web_request().to_string()).collect();
         // A few of the 250 random cases may be identical.
