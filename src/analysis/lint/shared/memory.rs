@@ -2,6 +2,7 @@
 
 use crate::cluster::{Fact, Jvm, Resources};
 
+pub(crate) const MIB: u64 = 1 << 20;
 pub(crate) const GIB: u64 = 1 << 30;
 
 /// Returns the memory limit in bytes, if there is one.
@@ -38,6 +39,5 @@ pub(crate) fn format_size(bytes: u64) -> String {
 
 /// Formats bytes in `Mi`, rounded up. Less than 1 MiB is shown in bytes, so that the user notices a missing unit.
 pub(crate) fn format_mebibytes(bytes: u64) -> String {
-    const MIB: u64 = 1 << 20;
     if bytes < MIB { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(MIB)) }
 }

@@ -5,7 +5,7 @@ use crate::analysis::discovery::shell::{self, Terminator};
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{LaunchMethod, Program, is_shell, java_size};
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::memory::GIB;
+use crate::analysis::lint::shared::memory::{GIB, MIB};
 use crate::analysis::lint::shared::programs::{find_wrong_program_path, rocketmq_home};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
@@ -81,7 +81,6 @@ fn check_sub_path_in_file_volume(_: &LintContext<'_>, server: &Server<'_>, mount
 /// Reports `-Xms` above `-Xmx`. If the user lowers only `-Xmx`, the start script's `-Xms` still applies. That value is
 /// at least 1 GiB on any node with 2 GiB or more.
 fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    const MIB: u64 = 1024 * 1024;
     let variable = server.environment.get("JAVA_OPT_EXT")?;
     let max_heap = java_size(variable.text(), "-Xmx")?;
     let has_larger_default = server.is_broker() && server.version().is_some_and(Version::has_fixed_heap);

@@ -7,7 +7,7 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::harmful_setting::{V5, version_may_be_at_least};
-use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, memory_limit, minimum_usage};
+use crate::analysis::lint::shared::memory::{MIB, expected_usage, format_mebibytes, memory_limit, minimum_usage};
 use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
 use crate::cluster::Role;
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
@@ -22,8 +22,6 @@ pub(super) const RULE: Rule = Rule {
     manifest_checks: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
     suppresses: &[],
 };
-
-const MIB: u64 = 1024 * 1024;
 
 /// Reports a memory limit below the JVM's needs: an error below its minimum usage, and a warning below its expected
 /// usage. `model.road.select_message` uses its first text if the input is values, and its second for manifests.

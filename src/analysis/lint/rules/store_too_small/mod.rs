@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use super::{Check, LintContext, ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::format_size;
+use crate::analysis::lint::shared::memory::{MIB, format_size};
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::retention::DEFAULT_FILE_BYTES;
 use crate::cluster::{ConfigEntry, Fact, Role};
@@ -39,7 +39,6 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns the finding for a PVC that is too small for the commit log files of this config.
 fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
-    const MIB: u64 = 1 << 20;
     let minimum = commit_log_file_size(config).saturating_mul(MIN_COMMIT_LOG_FILES);
     if **size >= minimum {
         return None;
