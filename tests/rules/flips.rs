@@ -179,7 +179,7 @@ fn parse_mutation_table() -> BTreeMap<String, FieldMutation> {
         let value = marked_value.strip_prefix("refused ").unwrap_or(marked_value);
         for path in expand_braces(paths) {
             let duplicate = rows.insert(path.clone(), FieldMutation { base, is_rejected, value });
-            assert!(duplicate.is_none(), "{path} stands twice");
+            assert!(duplicate.is_none(), "{path} is duplicated");
         }
     }
     rows

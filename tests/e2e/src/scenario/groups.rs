@@ -79,7 +79,7 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
 /// Returns how many of the client's messages the second group has acknowledged. Fails unless the count exceeds
 /// `before`.
 fn ensure_second_group_acks_above(traffic: &Traffic, before: usize) -> Result<usize> {
-    let producer = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
+    let producer = traffic.driver().status()?.producing.remove(traffic.topic()).context("no producer is running")?;
     let messages = ledger::parse_acked_messages(&producer.file)?;
     let acknowledged = messages.iter().filter(|message| message.position.broker == SECOND_GROUP).count();
     Assertion::InClusterSends

@@ -191,7 +191,7 @@ impl<'a> Traffic<'a> {
     /// Returns a summary of the running producer's sends, including the failed ones.
     pub fn describe_send_errors(&self) -> Result<String> {
         let sent = self.driver.status()?.producing.remove(&self.topic);
-        Ok(sent.context("nobody sends")?.summary())
+        Ok(sent.context("no producer is running")?.summary())
     }
 
     /// Starts `producer_count` producers at full speed, each on a new topic, and returns the topics.
@@ -243,7 +243,7 @@ impl<'a> Traffic<'a> {
         if let Some((group, offset)) = &self.idle_consumer_offset {
             let lookup = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
             let is_kept = Assertion::ConsumerOffsetsKept.label_error(lookup)?;
-            Assertion::ConsumerOffsetsKept.check(is_kept, || "consumers that rested would begin anew".to_owned())?;
+            Assertion::ConsumerOffsetsKept.check(is_kept, || "idle consumer groups lost their offsets".to_owned())?;
         }
         Assertion::Gap
             .check(longest_gap <= self.max_send_gap, || format!("nothing was acknowledged for {longest_gap:.1?}"))?;

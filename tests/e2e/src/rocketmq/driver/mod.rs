@@ -182,7 +182,7 @@ impl Driver {
         let mut deadline = Deadline::new(timeout);
         loop {
             let consumer = self.status()?.consuming.remove(&format!("{topic} {group}"));
-            let received = consumer.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
+            let received = consumer.with_context(|| format!("group {group} has no consumer of {topic}"))?.distinct;
             if received >= count {
                 return Ok(());
             }

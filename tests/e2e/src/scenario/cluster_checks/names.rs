@@ -58,7 +58,7 @@ fn check_published_before_ready(context: &CheckContext, pod: &PodHandle) -> Resu
         let is_published = is_in_endpoint_slice(context, pod)?;
         // Read readiness after the endpoints: without `publishNotReadyAddresses`, a Pod is ready before it is listed.
         let has_become_ready = !was_ready && pod.snapshot().is_ready;
-        ensure!(!has_become_ready, "{} is ready, and nobody could resolve its name before", pod.name);
+        ensure!(!has_become_ready, "{} became ready before its name resolved", pod.name);
         Ok(is_published.then_some(()))
     })
 }
