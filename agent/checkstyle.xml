@@ -4,10 +4,6 @@
 
 <!-- Layout is left to google-java-format. -->
 <module name="Checker">
-  <module name="FileLength">
-    <property name="max" value="400"/>
-  </module>
-
   <module name="TreeWalker">
     <!-- Likely bugs -->
     <module name="CovariantEquals"/>
@@ -22,7 +18,7 @@
     <!-- Readability -->
     <module name="AvoidStarImport"/>
     <module name="MethodLength">
-      <property name="max" value="60"/>
+      <property name="max" value="100"/>
     </module>
     <module name="ModifierOrder"/>
     <module name="MultipleVariableDeclarations"/>

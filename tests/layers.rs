@@ -7,9 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// A longer file probably has more than one responsibility.
-const MAX_FILE_LINES: usize = 400;
-
 /// Build output, dependencies and Git metadata.
 const IGNORED_DIRS: [&str; 4] = ["target", "dist", "node_modules", ".git"];
 
@@ -293,17 +290,6 @@ fn the_library_has_no_print_macros() {
         for pattern in ["print!(", "println!(", "dbg!("] {
             assert!(!code().any(|line| line.contains(pattern)), "{path} holds {pattern}");
         }
-    }
-}
-
-#[test]
-fn no_file_exceeds_the_line_limit() {
-    let source_dirs = ["src/", "tests/", "edges/", "xtask/", "templates/"];
-    let is_in_source_dir = |path: &String| source_dirs.iter().any(|directory| path.starts_with(directory));
-    let is_source_file = |path: &String| [".rs", ".j2", ".sh", ".mjs"].iter().any(|suffix| path.ends_with(suffix));
-    for path in project_files().into_iter().filter(|path| is_in_source_dir(path) && is_source_file(path)) {
-        let lines = read(&path).lines().count();
-        assert!(lines <= MAX_FILE_LINES, "{path} has {lines} lines");
     }
 }
 

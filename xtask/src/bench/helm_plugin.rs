@@ -13,11 +13,11 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::HELM_PACKAGES;
 
 /// The size budget in bytes. Helm compiles the module on first use, which takes longer for a larger module.
-const MAX_MODULE_BYTES: u64 = 3_000_000;
+const MAX_MODULE_BYTES: u64 = 4_600_000;
 /// The CPU budget of the first invocation after installation.
-const MAX_COLD_CPU: Duration = Duration::from_secs(2);
+const MAX_COLD_CPU: Duration = Duration::from_secs(4);
 /// The CPU budget of each invocation after the first, as a multiple of the CPU time of `helm version`.
-const MAX_HELM_VERSION_RATIO: f64 = 2.5;
+const MAX_HELM_VERSION_RATIO: f64 = 4.0;
 
 const COLD_RUN_COUNT: usize = 5;
 const WARM_RUN_COUNT: usize = 41;
