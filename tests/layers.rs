@@ -237,8 +237,7 @@ fn no_module_uses_the_path_attribute() {
 #[test]
 fn unsafe_code_is_confined_and_has_a_safety_comment() {
     let patterns = ["unsafe {", "unsafe(", "unsafe fn", "unsafe extern", "unsafe impl"];
-    let allowed_prefixes =
-        ["edges/helm-wasm/", "edges/launcher/", "src/sys/closed.rs", "src/cli/io/buffer.rs", "src/cli/io/sandbox.rs"];
+    let allowed_prefixes = ["edges/helm-wasm/", "edges/launcher/", "src/sys/closed.rs", "src/cli/io/sandbox.rs"];
     for path in files_under("", ".rs") {
         let text = read(&path);
         let lines: Vec<&str> = text.lines().map(str::trim_start).collect();

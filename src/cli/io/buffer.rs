@@ -1,4 +1,4 @@
-//! Allocates the buffer for an input. For a large input, page faults cost more than reading and scanning it.
+//! Allocates the buffer for an input.
 
 /// Returns an empty buffer for an input of at most `max_bytes`. `size` is `None` if it is unknown, as for a pipe.
 ///
@@ -14,31 +14,7 @@ pub(super) fn allocate(size: Option<u64>, max_bytes: u64) -> Vec<u8> {
     let mut buffer = Vec::new();
     // If the reservation fails, for example under `ulimit -v`, the buffer grows as needed.
     let _ = buffer.try_reserve_exact(usize::try_from(expected_bytes + 1).unwrap_or(0));
-    // Mapping pages in advance wastes memory, unless the input is known to fill the buffer.
-    #[cfg(target_os = "linux")]
-    if size.is_some() {
-        const HUGE_PAGE_BYTES: usize = 2 << 20;
-        /// The largest regular page size of the supported architectures.
-        const PAGE_BYTES: usize = 64 << 10;
-        advise(&mut buffer, libc::MADV_HUGEPAGE, HUGE_PAGE_BYTES);
-        advise(&mut buffer, libc::MADV_POPULATE_WRITE, PAGE_BYTES);
-    }
     buffer
-}
-
-/// Calls `madvise` for the whole pages of size `page_bytes` in the spare capacity of `buffer`.
-/// A kernel that does not support the advice rejects it, which only costs time.
-#[cfg(target_os = "linux")]
-#[expect(unsafe_code, reason = "the standard library has no madvise")]
-fn advise(buffer: &mut Vec<u8>, advice: libc::c_int, page_bytes: usize) {
-    let spare = buffer.spare_capacity_mut();
-    let aligned_start = spare.as_ptr().align_offset(page_bytes);
-    let aligned = spare.get_mut(aligned_start..).unwrap_or_default();
-    let length = aligned.len() / page_bytes * page_bytes;
-    if length > 0 {
-        // SAFETY: the range is inside the buffer's allocation, and holds no initialised data.
-        unsafe { libc::madvise(aligned.as_mut_ptr().cast(), length, advice) };
-    }
 }
 
 #[cfg(test)]
