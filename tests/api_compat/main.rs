@@ -14,5 +14,7 @@ macro_rules! released {
     )+};
 }
 
+#[macro_use]
 mod v05cfc9a3;
 mod v23f0c703;
+mod v38ad1d4a;
