@@ -14,10 +14,10 @@ const JAVA_8_FLAGS: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:
 /// The Java package of the status collector. It is built into `rmq-collector.jar`, and left out of `rmq-agent.jar`.
 const COLLECTOR_PACKAGE: &str = "src/dev/rmq/agent/status";
 
-/// Compiles `agent/src` into `output`, except the status collector, which has its own jar.
+/// Compiles the agent into `output`, except the status collector, which has its own jar.
 pub fn compile_agent_classes(output: &Path) -> Result<()> {
     let collector = project::agent_path(COLLECTOR_PACKAGE);
-    let mut files = project::find_files(&project::agent_path("src"), "java")?;
+    let mut files = project::find_files(&project::agent_path("src/dev/rmq/agent"), "java")?;
     files.retain(|file| !file.starts_with(&collector));
     process::run(eclipse_compiler_command(output)?.args(files))
 }
@@ -27,6 +27,13 @@ pub fn compile_collector_classes(output: &Path) -> Result<()> {
     let mut ecj = eclipse_compiler_command(output)?;
     ecj.arg("-sourcepath").arg(project::agent_path("src"));
     process::run(ecj.args(project::find_files(&project::agent_path(COLLECTOR_PACKAGE), "java")?))
+}
+
+/// Compiles the ACL provider, the only code that uses RocketMQ's classes.
+pub fn compile_acl_classes(output: &Path) -> Result<()> {
+    let mut ecj = eclipse_compiler_command(output)?;
+    ecj.arg("-cp").arg(std::env::join_paths(tools::ROCKETMQ.fetch_jars()?)?);
+    process::run(ecj.args(project::find_files(&project::agent_path("src/dev/rmq/acl"), "java")?))
 }
 
 /// Compiles tests and the classes that they use, with the same compiler and options as the jar.
@@ -43,7 +50,7 @@ pub fn lint_with_javac() -> Result<()> {
     let mut javac = Command::new("javac");
     // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
     javac.args(JAVA_8_FLAGS).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
-    javac.arg("-cp").arg(std::env::join_paths(tools::JUNIT.fetch_jars()?)?);
+    javac.arg("-cp").arg(std::env::join_paths([tools::JUNIT.fetch_jars()?, tools::ROCKETMQ.fetch_jars()?].concat())?);
     process::run(javac.args(project::java_files()?))
 }
 

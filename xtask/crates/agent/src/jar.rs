@@ -13,7 +13,8 @@ type BuildJar = fn() -> Result<Vec<u8>>;
 
 /// The file name and build function of each jar. The status collector has its own jar, because any change to the
 /// agent's jar restarts all brokers.
-const JARS: [(&str, BuildJar); 2] = [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector)];
+const JARS: [(&str, BuildJar); 3] =
+    [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector), ("rmq-acl.jar", build_acl_provider)];
 
 /// The agent's entry class. It loads all other classes from a nested jar, which is compressed as a whole.
 const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
@@ -69,6 +70,10 @@ fn build_collector() -> Result<Vec<u8>> {
     let mut entries = vec![manifest_entry(COLLECTOR_MANIFEST)];
     entries.extend(class_entries(compile::compile_collector_classes)?);
     zip::build_archive(&entries, Method::Deflated)
+}
+
+fn build_acl_provider() -> Result<Vec<u8>> {
+    zip::build_archive(&class_entries(compile::compile_acl_classes)?, Method::Deflated)
 }
 
 /// Returns the path and contents of a jar manifest. It must be the first entry, or `JarInputStream` misses it.

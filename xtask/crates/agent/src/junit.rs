@@ -16,8 +16,7 @@ pub fn run(args: &[&str]) -> Result<()> {
     let (properties, names): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with("-D"));
     let (classes, files): (Vec<_>, Vec<_>) = select_classes(test_classes()?, &names)?.into_iter().unzip();
     let output = ScratchDir::new("test")?;
-    let files_to_compile = if names.is_empty() { project::java_files()? } else { files };
-    compile::compile_tests(&files_to_compile, output.path())?;
+    compile::compile_tests(&files, output.path())?;
 
     let mut class_path = tools::JUNIT.fetch_jars()?;
     class_path.push(output.path().to_owned());

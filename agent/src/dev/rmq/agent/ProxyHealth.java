@@ -34,7 +34,8 @@ final class ProxyHealth {
 
     boolean hasMaster() {
         for (String nameServer : environment.get("NAMESRV_ADDR").split(";")) {
-            for (Json group : route(nameServer).json().get("brokerDatas").items()) {
+            Response route = transport.call(nameServer, routeRequest(), TIMEOUT_MS);
+            for (Json group : route.json().get("brokerDatas").items()) {
                 if (group.get("brokerAddrs").get(MASTER_ID).isPresent()) {
                     return true;
                 }
@@ -50,7 +51,8 @@ final class ProxyHealth {
     void report() {
         try {
             while (true) {
-                Response response = route("127.0.0.1:" + environment.get("REMOTING_PORT"));
+                String proxy = "127.0.0.1:" + environment.get("REMOTING_PORT");
+                Response response = transport.call(proxy, routeRequest().forProxy(), TIMEOUT_MS);
                 pod.reportHealth(response.isAnswered(), response.isSuccess());
                 Thread.sleep(INTERVAL_MS);
             }
@@ -60,10 +62,8 @@ final class ProxyHealth {
     }
 
     /** Every broker has a topic with the name of its cluster. */
-    private Response route(String server) {
-        Request request =
-                new Request(RequestCode.GET_ROUTEINFO_BY_TOPIC)
-                        .with("topic", environment.get("CLUSTER_NAME"));
-        return transport.call(server, request, TIMEOUT_MS);
+    private Request routeRequest() {
+        return new Request(RequestCode.GET_ROUTEINFO_BY_TOPIC)
+                .with("topic", environment.get("CLUSTER_NAME"));
     }
 }

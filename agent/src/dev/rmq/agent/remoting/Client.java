@@ -52,7 +52,7 @@ public final class Client implements Transport {
 
     /** Creates a client. {@code signer} is null without ACL. */
     public Client(boolean useTls, Signer signer) throws GeneralSecurityException {
-        this.tls = useTls ? new Tls() : null;
+        this.tls = useTls ? Tls.fromEnvironment() : null;
         this.signer = signer;
         timer.setRemoveOnCancelPolicy(true);
     }
@@ -187,7 +187,8 @@ public final class Client implements Transport {
 
     private Response exchange(
             String address, Connection connection, Request request, long deadline) {
-        Map<String, String> fields = signer == null ? request.fields : signer.signedFields(request);
+        boolean isSigned = signer != null && request.isSigned;
+        Map<String, String> fields = isSigned ? signer.signedFields(request) : request.fields;
         if (remaining(deadline) <= 0) {
             release(address, connection);
             return Response.of(Outcome.NO_RESPONSE);

@@ -9,6 +9,9 @@ public final class Request {
     public final SortedMap<String, String> fields = new TreeMap<>();
     public final String body;
 
+    /** Whether the recipient checks ACL signatures. */
+    boolean isSigned;
+
     /** Creates a request without a body. */
     public Request(int code) {
         this(code, "");
@@ -18,6 +21,13 @@ public final class Request {
     public Request(int code, String body) {
         this.code = code;
         this.body = body;
+        isSigned = RequestCode.isForBroker(code);
+    }
+
+    /** Marks a name server's request as one for a proxy, which checks its signature. */
+    public Request forProxy() {
+        isSigned = true;
+        return this;
     }
 
     /** Sets a header field and returns this request. */

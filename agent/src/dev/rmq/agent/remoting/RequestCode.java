@@ -27,6 +27,7 @@ public final class RequestCode {
     public static final int EXCHANGE_BROKER_HA_INFO = 906;
     public static final int GET_BROKER_HA_STATUS = 907;
     public static final int CONTROLLER_ELECT_MASTER = 1002;
+    public static final int CONTROLLER_GET_METADATA_INFO = 1005;
     public static final int CONTROLLER_GET_SYNC_STATE_DATA = 1006;
     public static final int NOTIFY_BROKER_ROLE_CHANGED = 1008;
 
@@ -34,4 +35,28 @@ public final class RequestCode {
     public static final int TCP_PROBE = -1;
 
     private RequestCode() {}
+
+    /**
+     * Returns false for the requests to name servers and controllers. They check no signature, and
+     * must not receive one: it covers neither the request code nor a time, so it can be replayed.
+     */
+    static boolean isForBroker(int code) {
+        switch (code) {
+            case PUT_KV_CONFIG:
+            case GET_KV_CONFIG:
+            case DELETE_KV_CONFIG:
+            case UNREGISTER_BROKER:
+            case GET_ROUTEINFO_BY_TOPIC:
+            case GET_BROKER_CLUSTER_INFO:
+            case WIPE_WRITE_PERM_OF_BROKER:
+            case GET_ALL_TOPIC_LIST_FROM_NAMESERVER:
+            case GET_KVLIST_BY_NAMESPACE:
+            case CONTROLLER_ELECT_MASTER:
+            case CONTROLLER_GET_METADATA_INFO:
+            case CONTROLLER_GET_SYNC_STATE_DATA:
+                return false;
+            default:
+                return true;
+        }
+    }
 }

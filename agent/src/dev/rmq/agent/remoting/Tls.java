@@ -1,35 +1,96 @@
 package dev.rmq.agent.remoting;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * TLS that encrypts but does not verify the server, like RocketMQ's servers among themselves.
+ * TLS for outgoing connections. Like RocketMQ's servers, it never checks host names.
  *
- * <p>The certificate names the advertised addresses, not loopback, and its Secret need not contain
- * a CA. An expired certificate must not disable failover either.
+ * <p>With a CA file, it verifies the certificate chain of every server outside this Pod. The Pod's
+ * own server is exempt, so that an expired certificate does not keep the agent from fencing it.
  */
 final class Tls implements X509TrustManager {
-    private final SSLSocketFactory factory;
+    private static final String OWN_POD = "127.0.0.1";
 
-    Tls() throws GeneralSecurityException {
+    private final SSLSocketFactory ownPod;
+    private final SSLSocketFactory otherHosts;
+    private final Set<String> rejectedHosts = ConcurrentHashMap.newKeySet();
+
+    /** Trusts the certificates in a PEM file, or every server if {@code caFile} is empty. */
+    Tls(String caFile) throws GeneralSecurityException {
+        ownPod = factory(this);
+        otherHosts = caFile.isEmpty() ? ownPod : factory(trustManagers(caFile));
+    }
+
+    /** Returns TLS with the CA file that the variable RMQ_TLS_CA names, if it is set. */
+    static Tls fromEnvironment() throws GeneralSecurityException {
+        return new Tls(System.getenv().getOrDefault("RMQ_TLS_CA", ""));
+    }
+
+    private static SSLSocketFactory factory(TrustManager... trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {this}, null);
-        factory = context.getSocketFactory();
+        context.init(null, trust, null);
+        return context.getSocketFactory();
+    }
+
+    private static TrustManager[] trustManagers(String caFile) throws GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        try (InputStream input = new FileInputStream(caFile)) {
+            store.load(null, null);
+            for (Certificate ca :
+                    CertificateFactory.getInstance("X.509").generateCertificates(input)) {
+                store.setCertificateEntry("ca" + store.size(), ca);
+            }
+            if (store.size() == 0) {
+                throw new CertificateException("the file is empty");
+            }
+        } catch (IOException | CertificateException e) {
+            throw new CertificateException(
+                    "TLS verification needs a PEM CA certificate in "
+                            + caFile
+                            + ": "
+                            + e.getMessage());
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        return trust.getTrustManagers();
     }
 
     Socket handshake(Socket tcp) throws IOException {
-        String host = tcp.getInetAddress().getHostAddress();
+        return handshake(tcp, tcp.getInetAddress().getHostAddress());
+    }
+
+    Socket handshake(Socket tcp, String host) throws IOException {
+        SSLSocketFactory factory = host.equals(OWN_POD) ? ownPod : otherHosts;
         SSLSocket socket = (SSLSocket) factory.createSocket(tcp, host, tcp.getPort(), true);
-        socket.startHandshake();
+        try {
+            socket.startHandshake();
+        } catch (SSLHandshakeException e) {
+            if (e.getCause() instanceof CertificateException && rejectedHosts.add(host)) {
+                System.err.println(
+                        "rmq-agent: rejected the certificate of " + host + ": " + e.getMessage());
+            }
+            throw e;
+        }
+        rejectedHosts.remove(host);
         return socket;
     }
 

@@ -22,14 +22,9 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.Paths;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** Runs every test over plain TCP and over TLS. */
@@ -71,24 +65,7 @@ public class ClientTest {
     /** The certificate is self-signed, expired and for another host. The client must accept it. */
     @BeforeClass
     public static void createCertificate() throws Exception {
-        Path file = DIRECTORY.getRoot().toPath().resolve("server.p12");
-        String options =
-                "-genkeypair -keyalg EC -dname CN=broker.example -startdate -2y -validity 1"
-                        + " -storetype PKCS12 -storepass password -keystore";
-        List<String> command = new ArrayList<>(Arrays.asList(options.split(" ")));
-        command.add(0, Paths.get(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.add(file.toString());
-        ProcessBuilder keytool = new ProcessBuilder(command).redirectError(DIRECTORY.newFile());
-        assertEquals("exit code of keytool", 0, keytool.start().waitFor());
-
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream input = Files.newInputStream(file)) {
-            store.load(input, "password".toCharArray());
-        }
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(store, "password".toCharArray());
-        serverTls = SSLContext.getInstance("TLS");
-        serverTls.init(keys.getKeyManagers(), null, null);
+        serverTls = new TestCertificate(DIRECTORY.newFolder().toPath(), "-2y").server;
     }
 
     @Before
@@ -139,6 +116,21 @@ public class ClientTest {
         assertEquals(
                 signer.signedFields(PING).get("Signature"),
                 response.fields.get("Signature").text(""));
+    }
+
+    @Test
+    public void signsNoRequestForNameServersOrControllers() throws Exception {
+        client = new Client(useTls, new Signer("admin", "secret"));
+        MockServer server = serve(Peer::echo);
+
+        for (int code : new int[] {100, 101, 102, 104, 105, 106, 205, 206, 219, 1002, 1005, 1006}) {
+            assertEquals("{}", call(server, new Request(code), LONG_MS).fields.toString());
+        }
+        assertTrue(
+                call(server, new Request(105).forProxy(), LONG_MS)
+                        .fields
+                        .get("Signature")
+                        .isPresent());
     }
 
     @Test
