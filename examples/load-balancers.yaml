@@ -6,6 +6,8 @@ version: 5.5.0
 external:
   type: loadBalancer
   loadBalancer:
+    # The networks of your clients, nodes and Pods. Without this list, any address can read and delete messages.
+    sourceRanges: [192.168.0.0/16, 10.0.0.0/8]
     # Reserved IP addresses. If you have none, omit them at first: `rmq render` prints how to look up the assigned ones.
     # With ExternalDNS, `external.domain` is enough.
     addresses:

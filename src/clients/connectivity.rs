@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::cluster::reach::{Access, Position, Reach, Verdict};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
 
@@ -45,6 +46,9 @@ pub struct Answer {
     /// also marks the verdict as uncertain (`reach.is_unsure`).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) only_from: Vec<AllowedSource>,
+    /// The sources that may connect to the proxies, but are not in `only_from`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) proxies_only_from: Vec<AllowedSource>,
     /// The Kubernetes objects, such as NetworkPolicies, that block or restrict the connection.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) objects: Vec<String>,
@@ -57,7 +61,7 @@ pub struct Answer {
 }
 
 /// A set of clients that a NetworkPolicy or a load balancer allows to connect.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
 pub(crate) enum AllowedSource {
     Cidr {
@@ -159,7 +163,13 @@ impl Connectivity {
             // Otherwise, prefer the route whose verdict is certain.
             _ => direct.reach.is_unsure && !proxy.reach.is_unsure,
         };
+        let mut proxy_sources = via_proxy.as_ref().map(|proxy| proxy.only_from.clone()).unwrap_or_default();
         let mut answer = via_proxy.filter(is_better).unwrap_or(direct);
+        if !answer.only_from.is_empty() {
+            let listed = answer.only_from.iter().collect_set();
+            proxy_sources.retain(|source| !listed.contains(source));
+            answer.proxies_only_from = proxy_sources;
+        }
         answer.reach.grpc = grpc_connection;
         answer
     }
@@ -188,8 +198,14 @@ impl Connectivity {
 impl Answer {
     /// Applies an obstacle to `reach`, which was computed without Services and NetworkPolicies.
     fn new(reach: Reach, obstacle: Option<&Obstacle>) -> Self {
-        let mut answer =
-            Self { reach, only_from: Vec::new(), objects: Vec::new(), is_partial: false, extra_note: None };
+        let mut answer = Self {
+            reach,
+            only_from: Vec::new(),
+            proxies_only_from: Vec::new(),
+            objects: Vec::new(),
+            is_partial: false,
+            extra_note: None,
+        };
         let Some(Obstacle { effect, reason, objects }) = obstacle else { return answer };
         let reach = &mut answer.reach;
         match effect {

@@ -33,12 +33,14 @@ impl Cluster {
 
     /// Returns the name of the Java agent's volume in the Pods of a role. The name differs from all user volume names.
     pub(crate) fn agent_volume(&self, role: Role) -> String {
+        self.unused_volume_name(role, naming::AGENT_VOLUME)
+    }
+
+    /// Returns `name`, with a numeric suffix if the user gives the Pods of a role a volume of that name.
+    pub(crate) fn unused_volume_name(&self, role: Role, name: &str) -> String {
         let volumes =
             self.processes().filter(|process| process.role == role).flat_map(|process| &process.workload.extra_volumes);
-        unique_name(
-            naming::AGENT_VOLUME,
-            &volumes.filter_map(|volume| string_field(volume, "name")).collect::<Vec<_>>(),
-        )
+        unique_name(name, &volumes.filter_map(|volume| string_field(volume, "name")).collect::<Vec<_>>())
     }
 
     /// Returns the Java agent's mount path in the Pods of a role. The path avoids user mounts and the store directory.

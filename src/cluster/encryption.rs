@@ -14,4 +14,9 @@ impl Cluster {
         // In mode `Offered`, servers accept TLS from clients, but connect to each other without it.
         self.tls.as_ref().is_some_and(|tls| tls.mode != Encryption::Offered)
     }
+
+    /// Returns true if the components verify each other's certificates.
+    pub(crate) fn verifies_certificates(&self) -> bool {
+        self.uses_internal_tls() && self.tls.as_ref().is_some_and(|tls| tls.verify)
+    }
 }

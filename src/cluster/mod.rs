@@ -6,6 +6,7 @@
 //! **Invariant:** no field is specific to a template or an output format. Every value that a diagnostic may point at is
 //! a [`Fact`].
 
+pub(crate) mod access_control;
 pub(crate) mod agent;
 mod config;
 mod console;
@@ -29,6 +30,7 @@ pub use console::{Console, Login};
 pub use external::{External, ExternalAddress};
 pub use listener::Listener;
 pub use members::{Advertised, BrokerGroup, Member, Replication};
+pub(crate) use resolve::tls_secret_command;
 pub use resolve::{RequestedRelease, certificate_command, password_command, resolve, secret_command};
 pub use role::Role;
 

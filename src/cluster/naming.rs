@@ -27,6 +27,21 @@ pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
+/// The default name of the ACL provider's volume.
+pub(crate) const ACL_PROVIDER_VOLUME: &str = "rmq-acl";
+
+/// The file name of the ACL provider's jar.
+pub(crate) const ACL_PROVIDER_JAR: &str = "rmq-acl.jar";
+
+/// The volume with the CA certificate. The kubelet names it in its event if `ca.crt` is missing.
+pub(crate) const CA_VOLUME: &str = "ca-for-tls-verify";
+
+/// The mount path of the CA certificate.
+pub(crate) const CA_DIR: &str = "/run/tls-ca";
+
+/// The environment variable that gives the agent the path of the CA certificate.
+pub(crate) const CA_VARIABLE: &str = "RMQ_TLS_CA";
+
 /// The name suffix of a workload's ConfigMap, if the workload's probes use the Java agent.
 ///
 /// Earlier `rmq` releases stored probe scripts in the ConfigMap without this suffix. Running Pods still execute those
@@ -105,6 +120,11 @@ pub(crate) fn config_map_v2(workload: &str, suffix: &str) -> String {
 /// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
 pub(crate) fn agent_config_map(release: &str, content_hash: &str) -> String {
     format!("{release}-agent-{content_hash:.10}")
+}
+
+/// Returns the name of the ACL provider's ConfigMap, which is immutable like the agent's.
+pub(crate) fn acl_provider_config_map(release: &str, content_hash: &str) -> String {
+    format!("{release}-acl-{content_hash:.10}")
 }
 
 /// Returns the name of the smoke test Job. A Job is immutable, so its name includes a content hash.

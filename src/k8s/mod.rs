@@ -1,7 +1,9 @@
 //! Kubernetes objects as YAML: multi-document input, typed views, schema validation, patches and scalar types.
 
+pub(crate) mod cidr;
 pub mod digest;
 pub mod documents;
+pub(crate) mod load_balancer;
 pub mod patch;
 mod port_range;
 mod quantity;

@@ -18,6 +18,10 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
         .format(language, &[&one_line(&sources.join(separator))]);
     let restriction = if sources.is_empty() { None } else { Some(only_from.as_str()) };
     let mut text = verdict_lines(&answer.reach, restriction, language);
+    for source in &answer.proxies_only_from {
+        let line = Localized("  Through the proxies only: {}.\n", "  只能经由 Proxy 连接：{}。\n");
+        text += &line.format(language, &[&one_line(&source_label(source, language))]);
+    }
     text.extend(answer.extra_note.map(|extra_note| SENTENCE_TEMPLATE.format(language, &[extra_note.text(language)])));
     if !answer.objects.is_empty() {
         let line = if answer.is_partial {

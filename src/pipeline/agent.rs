@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
+use crate::cluster::naming::{ACL_PROVIDER_VOLUME, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -23,21 +23,28 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
     object
 }
 
-/// Restores the agent's volume, volume mounts and JVM option in `patched`.
+/// Restores the volumes and mounts of the agent and the ACL provider, and the agent's JVM option, in `patched`.
 /// A patch drops them if it replaces the whole list that contains them.
 pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
     let Some(original_spec) = original.at(&path) else { return };
     let Some(patched_spec) = patched.at_mut(&path) else { return };
-    let is_agent_volume = |volume: &&Node| name(volume).is_some_and(|name| name.starts_with(AGENT_VOLUME));
-    // The agent's volume is the last one.
-    let Some(agent_volume) = original_spec.items("volumes").last().filter(is_agent_volume) else { return };
-    append_if_missing(patched_spec, "volumes", agent_volume);
+    for default_name in [AGENT_VOLUME, ACL_PROVIDER_VOLUME] {
+        // These volumes follow the user's, which can have the same prefix.
+        let mut volumes = original_spec.items("volumes").iter();
+        if let Some(volume) = volumes.rfind(|volume| name(volume).is_some_and(|name| name.starts_with(default_name))) {
+            restore_volume(original_spec, patched_spec, volume);
+        }
+    }
+}
+
+fn restore_volume(original_spec: &Node, patched_spec: &mut Node, volume: &Node) {
+    append_if_missing(patched_spec, "volumes", volume);
     for list in ["initContainers", "containers"] {
         for container in items_mut(patched_spec, list).into_iter().flatten() {
             let Some(old) = find_by_name(original_spec.items(list), container) else { continue };
-            if let Some(agent_mount) = find_by_name(old.items("volumeMounts"), agent_volume) {
-                append_if_missing(container, "volumeMounts", agent_mount);
+            if let Some(mount) = find_by_name(old.items("volumeMounts"), volume) {
+                append_if_missing(container, "volumeMounts", mount);
             }
             restore_jvm_option(old, container);
         }

@@ -188,14 +188,19 @@ fn select_objects(
             return Err(nothing_selected_error(selector, &objects).into());
         }
     }
-    // If a selected component mounts the Java agent, also include the agent's ConfigMap. The ConfigMap's name changes
-    // between `rmq` versions, so it may not exist in the cluster yet.
-    let needs_agent = objects.iter().any(|object| {
-        let mounts_agent = object.component.role().is_some_and(|role| cluster.mounts_agent(role));
-        mounts_agent && only.iter().any(|selector| object.component.matches(selector))
+    // Also include the ConfigMaps with the jars that a selected component mounts. Their names change between `rmq`
+    // versions, so they may not exist in the cluster yet.
+    let mut roles = Vec::new();
+    for object in &objects {
+        if only.iter().any(|selector| object.component.matches(selector)) {
+            roles.extend(object.component.role());
+        }
+    }
+    roles.dedup();
+    objects.retain(|object| {
+        only.iter().any(|selector| object.matches(selector))
+            || roles.iter().any(|role| object.is_jar_for(cluster, *role))
     });
-    let is_selected = |object: &Rendered| only.iter().any(|selector| object.matches(selector));
-    objects.retain(|object| is_selected(object) || (needs_agent && object.is_agent_config_map()));
     Ok(objects)
 }
 

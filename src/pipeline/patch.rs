@@ -77,8 +77,8 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
 fn apply_to_object(patch: &Patch, object: &Rendered, tree: PatchedTree, diagnostics: &mut Diagnostics) -> PatchedTree {
     let PatchedTree { before, after: current } = tree;
     let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
-    // Unless a patch names the Java agent's ConfigMap, it may change only the metadata of that ConfigMap.
-    if object.is_agent_config_map() && patch.target.name.is_none() {
+    // Unless a patch names a ConfigMap with a jar, it may change only the metadata of that ConfigMap.
+    if object.is_jar_config_map() && patch.target.name.is_none() {
         return PatchedTree { before, after: agent::with_metadata_of(current, report.value.as_ref()) };
     }
     diagnostics.extend(report.diagnostics);

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::builtin_metrics::BuiltinMetrics;
+use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::retention::{BATCH_KEY, Retention};
-use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
+use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
 use crate::rocketmq::timer::TimerConfig;
@@ -92,13 +93,26 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
     let defaults = [&COMMON_BROKER_SETTINGS, mode_keys, flush_keys, idle_keys, pool_keys, acl_keys, timer_keys]
         .into_iter()
         .flatten()
-        .copied();
+        .copied()
+        .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
     settings.extend(timer_roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
 
     settings.extend(BuiltinMetrics::for_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
         settings.insert(entry.key.value.clone(), entry.value.value.clone());
+    }
+    settings
+}
+
+/// Returns the ACL settings that brokers and proxies have in common.
+pub(super) fn shared_acl_settings(cluster: &Cluster, role: Role) -> Vec<(&'static str, &'static str)> {
+    let Some(acl) = &cluster.acl else { return Vec::new() };
+    let enforce = if acl.enforce { "true" } else { "false" };
+    let mut settings =
+        vec![("authenticationEnabled", enforce), ("authorizationEnabled", enforce), OFFSET_QUERY_ALLOWLIST];
+    if cluster.loads_acl_provider(role) {
+        settings.push((PROVIDER_KEY, PROVIDER_CLASS));
     }
     settings
 }
@@ -164,21 +178,18 @@ const IDLE_CPU_SETTINGS: [(&str, &str); 2] =
 /// offset and the minimum offset.
 ///
 /// A new consumer group sends these requests once the oldest messages have expired. The ACL 1.0 file cannot grant them.
-pub(super) const OFFSET_QUERY_ALLOWLIST: (&str, &str) = ("authorizationWhitelist", "29,30,31");
+const OFFSET_QUERY_ALLOWLIST: (&str, &str) = ("authorizationWhitelist", "29,30,31");
 
-/// Enables ACL 2.0, which keeps users in the broker's store. The broker migrates the declared users from an ACL 1.0
+/// Makes ACL 2.0 keep users in the broker's store. The broker migrates the declared users from an ACL 1.0
 /// file.
-const ACL_SETTINGS: [(&str, &str); 6] = [
-    ("authenticationEnabled", "true"),
+const ACL_SETTINGS: [(&str, &str); 3] = [
     (
         "authenticationMetadataProvider",
         "org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider",
     ),
-    ("authorizationEnabled", "true"),
     (
         "authorizationMetadataProvider",
         "org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider",
     ),
-    OFFSET_QUERY_ALLOWLIST,
     ("migrateAuthFromV1Enabled", "true"),
 ];

@@ -123,9 +123,18 @@ impl Rendered {
         if self.kind == "ConfigMap" { self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX) } else { None }
     }
 
-    /// Returns true for the ConfigMap that holds the Java agent.
-    pub(crate) fn is_agent_config_map(&self) -> bool {
-        self.template == objects::AGENT_TEMPLATE
+    /// Returns true for the ConfigMaps that hold the Java agent and the ACL provider.
+    pub(crate) fn is_jar_config_map(&self) -> bool {
+        [objects::AGENT_TEMPLATE, objects::ACL_PROVIDER_TEMPLATE].contains(&self.template)
+    }
+
+    /// Returns true for a ConfigMap with a jar that the Pods of a role mount.
+    pub(crate) fn is_jar_for(&self, cluster: &Cluster, role: Role) -> bool {
+        match self.template {
+            objects::AGENT_TEMPLATE => cluster.mounts_agent(role),
+            objects::ACL_PROVIDER_TEMPLATE => cluster.loads_acl_provider(role),
+            _ => false,
+        }
     }
 
     /// Updates the content hash in a Job's name after its text has changed.

@@ -48,6 +48,13 @@ impl Version {
         self >= Self::new(5, 3, 2)
     }
 
+    /// Returns true if ACL 2.0 allows a request for which it finds no permission to check.
+    ///
+    /// 5.5.1: `auth/.../AuthorizationEvaluator` denies such requests.
+    pub(crate) fn allows_unchecked_requests(self) -> bool {
+        self < Self::new(5, 5, 1)
+    }
+
     /// Returns true if a broker can load `RocksDB`. RocketMQ ships the `RocksDB` jar from 5.1.4 on.
     pub(crate) fn has_rocksdb(self) -> bool {
         self >= Self::new(5, 1, 4)

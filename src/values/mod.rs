@@ -24,7 +24,7 @@ pub(crate) use load::MAX_INPUT_BYTES;
 pub use load::{Input, Loaded, load};
 pub use show::{secret_locations, show};
 #[cfg(feature = "cli")]
-pub(crate) use starter::starter_with_zones;
+pub(crate) use starter::{Profile, starter_with_profile};
 pub use starter::{Starter, Storage, starter};
 
 use crate::i18n::Language;

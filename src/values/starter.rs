@@ -55,13 +55,22 @@ pub enum Storage {
     Local(String),
 }
 
+/// The features that a starter values file enables.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Profile {
+    /// Any client that can connect has full access.
+    Basic,
+    /// ACL, TLS, a client list, expected traffic and alerts, as in `examples/production.yaml`.
+    Production,
+}
+
 /// Generates the text of the starter values file.
 pub fn starter(options: &Starter) -> String {
-    starter_with_zones(options, None)
+    starter_with_profile(options, None, Profile::Basic)
 }
 
 /// Generates the values file for `rmq init`. `zones` is the number of availability zones, if the user specified it.
-pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> String {
+pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profile: Profile) -> String {
     let mut writer = StarterWriter { language: options.language, mode: options.mode, out: header_comment(options) };
     writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
@@ -73,7 +82,8 @@ pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> Strin
         // The prefix `# ` writes a field as a commented-out example.
         None => writer.write_field("# ", "zones", "3"),
     }
-    writer.write_field("# ", "traffic", "{perSecond: 50, size: 1Ki}");
+    let optional = if profile == Profile::Production { "" } else { "# " };
+    writer.write_field(optional, "traffic", "{perSecond: 50, size: 1Ki}");
     writer.write_section("image");
     writer.write_string("image.registry", &options.registry);
     writer.write_section("broker");
@@ -88,13 +98,19 @@ pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> Strin
     writer.write_default("broker.jvm.direct");
     writer.write_section("broker.persistence");
     writer.write_storage(&options.storage);
-    writer.write_default("broker.persistence.size");
+    match profile {
+        Profile::Basic => writer.write_default("broker.persistence.size"),
+        Profile::Production => writer.write_string("broker.persistence.size", "30Gi"),
+    }
     writer.write_section("external");
     writer.write_string("external.type", options.external.as_str());
     writer.write_section("console");
     writer.write_default("console.enabled");
     writer.out.push('\n');
-    writer.write_field("# ", "topics", "[{name: orders}]");
+    writer.write_field(optional, "topics", "[{name: orders}]");
+    if profile == Profile::Production {
+        writer.write_production_sections(options);
+    }
     writer.out
 }
 
@@ -206,6 +222,35 @@ impl StarterWriter {
         // The key is two levels deep, so it is indented by four spaces. Its value is 128 MiB.
         write_comment(&mut self.out, 4, comment.text(self.language));
         self.write_line(4, "mappedFileSizeCommitLog: 134217728");
+    }
+
+    fn write_production_sections(&mut self, options: &Starter) {
+        self.write_section("acl");
+        self.write_field("", "acl.enabled", "true");
+        self.write_string("acl.adminSecret", &format!("{}-admin", options.name));
+        self.write_section("acl.users");
+        self.write_line(2, "- name: orders");
+        self.write_line(4, "secret: orders-account");
+        self.write_line(4, "rules: [{topic: orders}, {group: orders-readers, allow: sub}]");
+        self.write_section("tls");
+        self.write_field("", "tls.enabled", "true");
+        self.write_string("tls.secret", &format!("{}-tls", options.name));
+        self.write_field("", "tls.verify", "true");
+        self.write_section("networkPolicy");
+        self.write_field("", "networkPolicy.enabled", "true");
+        self.write_section("networkPolicy.clients");
+        self.write_line(2, &format!("- namespace: {}", write::scalar(&options.namespace)));
+        if options.external != Exposure::Inside {
+            let comment = Localized(
+                "Connections through node ports come from node addresses. Narrow this block to your nodes' networks.",
+                "经由节点端口的连接来自节点地址。请把该地址段缩小到节点所在的网段。",
+            );
+            write_comment(&mut self.out, 2, comment.text(self.language));
+            self.write_line(2, "- cidr: 0.0.0.0/0");
+        }
+        self.write_section("metrics");
+        self.write_field("", "metrics.podMonitor", "{enabled: true}");
+        self.write_field("", "metrics.alerts", "{enabled: true}");
     }
 
     fn write_storage(&mut self, storage: &Storage) {

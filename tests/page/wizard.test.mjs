@@ -22,7 +22,10 @@ function readOutput(program, args, input) {
 async function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accounts }, text) {
   const run = (...args) => readOutput(rmq, args, text);
   const json = async (command, ...args) => JSON.parse(await run(command, "-f", "-", "-o", "json", ...args));
-  assert.equal(await run("lint", "--message-format", "concise", "-"), "");
+  // Node ports expose the name servers, and hide the clients' addresses from a client list.
+  const nodePortCodes = accounts === "production" ? ["RMQ711", "RMQ713"] : ["RMQ711"];
+  const codes = new Set((await run("lint", "--message-format", "concise", "-")).match(/RMQ\d+/g));
+  assert.deepEqual([...codes].sort(), clients === "nodes" ? nodePortCodes : []);
   const { items } = await json("render");
   const find = (kind, component) => items.filter((item) => item.kind === kind && item.metadata.labels["app.kubernetes.io/component"] === component);
 
@@ -52,14 +55,18 @@ async function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, 
   assert.equal(verdict, "works");
   assert.equal(grpc != null, library === "any");
 
-  assert.equal(JSON.stringify(find("ConfigMap", "broker")).includes("authorizationEnabled=true"), accounts === "yes");
+  assert.equal(JSON.stringify(find("ConfigMap", "broker")).includes("authorizationEnabled=true"), accounts !== "no");
+  const isProduction = accounts === "production";
+  assert.equal(JSON.stringify(brokers).includes("-Dtls.client.authServer=true"), isProduction);
+  assert.equal(JSON.stringify(find("NetworkPolicy", "namesrv")).includes("shop"), isProduction);
+  assert.equal(items.some(({ kind }) => kind === "PrometheusRule"), isProduction);
 }
 
 export const tests = {
-  "every combination of answers gives matching manifests and no finding": async ({ rmq }) => {
+  "every combination of answers gives matching manifests, and findings only for node ports": async ({ rmq }) => {
     const [questions, { generateValues }, { translator }] = await Promise.all(["wizard/questions.ts", "wizard/values.ts", "i18n/index.ts"].map(importSource));
     const all = answerCombinations(questions);
-    assert.equal(all.length, 80);
+    assert.equal(all.length, 120);
     for (const answers of all) {
       const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
       assert.equal(chinese.replaceAll(/#.*/g, ""), english.replaceAll(/#.*/g, ""));

@@ -34,6 +34,11 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
         _ => return None,
     };
     let pod = Pod::new(server);
+    // With `proxiesOnly`, `rmq` closes name servers and brokers to clients on purpose.
+    let proxy = topology.servers_with_role(Role::Proxy).next();
+    if server.role() != Role::Proxy && proxy.is_some() && topology.is_rendered(server) {
+        return None;
+    }
     let closed = |listener: &Listener| {
         let port = server.port(*listener)?;
         let peers = [Peer::SameNamespace, Peer::OtherNamespace, Peer::External];

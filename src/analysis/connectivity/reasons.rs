@@ -9,8 +9,9 @@ pub(super) const POLICY_DENIES: ObstacleReason = ObstacleReason {
         "NetworkPolicy 隔离了相关 Pod，且输入中没有规则放行这些客户端",
     ),
     remedy: Some(Localized(
-        "add a rule that allows these clients on the ports that `rmq addresses` lists",
-        "添加规则，对这些客户端放行 `rmq addresses` 列出的端口",
+        "add a rule that allows these clients on the ports that `rmq addresses` lists; in values, list them in \
+         `networkPolicy.clients`",
+        "添加规则，对这些客户端放行 `rmq addresses` 列出的端口；使用 values 时，请把它们写入 `networkPolicy.clients`",
     )),
 };
 

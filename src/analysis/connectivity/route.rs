@@ -6,10 +6,7 @@ use super::server::{Server, has_placeholder};
 use super::topology::{ClusterDnsName, Topology};
 use crate::analysis::discovery::Service;
 use crate::cluster::{Listener, Role};
-use crate::yaml::Node;
-
-/// The maximum number of `loadBalancerSourceRanges` read from one Service. The limit keeps the running time linear.
-const MAX_SOURCE_RANGES: usize = 256;
+use crate::k8s::load_balancer;
 
 /// How in-cluster clients reach a Pod: through the DNS name of a Service, or of the Pod itself.
 #[derive(Clone, Copy)]
@@ -180,17 +177,8 @@ impl<'a> Topology<'a> {
 
     /// Returns the source CIDRs that a load balancer accepts; empty if it accepts all clients.
     pub(super) fn source_ranges(&self, service: &Service) -> Vec<String> {
-        let field = self
-            .service_spec_field(service, "loadBalancerSourceRanges")
-            .and_then(Node::as_sequence)
-            .unwrap_or_default();
-        let mut ranges: Vec<&str> = field.iter().take(MAX_SOURCE_RANGES).filter_map(Node::as_str).collect();
-        if ranges.is_empty() {
-            let annotation = self.annotation(service, "service.beta.kubernetes.io/load-balancer-source-ranges");
-            ranges.extend(annotation.into_iter().flat_map(|list| list.split(',')).take(MAX_SOURCE_RANGES));
-        }
-        let ranges = ranges.into_iter().map(str::trim).filter(|range| !range.is_empty());
-        if ranges.clone().any(|range| range == "0.0.0.0/0") { Vec::new() } else { ranges.map(str::to_owned).collect() }
+        let ranges = self.object(&service.place).map(load_balancer::source_ranges).unwrap_or_default();
+        if ranges.contains(&"0.0.0.0/0") { Vec::new() } else { ranges.into_iter().map(str::to_owned).collect() }
     }
 
     fn annotation(&self, service: &Service, key: &str) -> Option<&'a str> {

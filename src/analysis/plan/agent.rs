@@ -7,7 +7,7 @@ use super::diff::{Change, positional_arguments};
 use super::json::Lookup;
 use super::verdict::{Verdict, unknown};
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
+use crate::cluster::naming::{ACL_PROVIDER_JAR, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
@@ -20,12 +20,12 @@ const LEGACY_SCRIPT_NAMES: [&str; 6] =
 /// The digest of the script in the `join` init container, as of the last `rmq` release without the agent.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
-/// Returns true for the immutable ConfigMap that holds the JAR of `rmq`'s Java agent.
+/// Returns true for the immutable ConfigMap that holds the JAR of `rmq`'s Java agent or ACL provider.
 pub(super) fn is_agent_config_map(object: &Value) -> bool {
     object.at("kind") == "ConfigMap"
         && object.at("immutable") == true
         && object.annotation("rmq.dev/agent-sha256").is_some()
-        && object.at("binaryData").field(AGENT_JAR).is_string()
+        && [AGENT_JAR, ACL_PROVIDER_JAR].iter().any(|jar| object.at("binaryData").field(jar).is_string())
 }
 
 /// Assesses a legacy script that is removed by an upgrade to the agent, or restored by a rollback.
@@ -70,7 +70,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 
 /// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not
 /// the agent's.
-fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
+pub(super) fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
     let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next() else {
         return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
     };

@@ -25,6 +25,7 @@ mod related;
 mod retention;
 mod rollout;
 mod routing;
+mod security;
 mod side;
 mod topics;
 mod transition;

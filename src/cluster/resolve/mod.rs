@@ -5,6 +5,7 @@
 
 mod accounts;
 mod brokers;
+mod clients;
 mod components;
 mod controllers;
 mod images;
@@ -30,6 +31,7 @@ use crate::yaml::Node;
 pub use accounts::{password_command, secret_command};
 pub use release::RequestedRelease;
 pub use tls::certificate_command;
+pub(crate) use tls::tls_secret_command;
 
 /// The values and their source locations.
 struct ResolveInput<'a> {
@@ -166,6 +168,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     };
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
+    clients::check_clients(&input, &mut diagnostics);
     topics::check_topics_and_groups(&input, &cluster, &mut diagnostics);
     reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
     unused::check_unused_keys(&input, &cluster, &mut diagnostics);
@@ -256,7 +259,8 @@ fn resolve_process(
     }
     let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
-    let mut workload = values::Workload { zones, ..workload.clone() };
+    let clients = if role == Role::NameServer { clients::allowed_clients(input) } else { None };
+    let mut workload = values::Workload { zones, clients, ..workload.clone() };
     // Decoding the values drops source locations, which findings about these constraints need.
     for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
         constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));

@@ -141,12 +141,21 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
             if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
         let join_container: &[&str] =
             if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
+        let [ca_env, ca_volume, ca_mount]: [&[&str]; 3] = if cluster.verifies_certificates() {
+            [&[naming::CA_VARIABLE], &[naming::CA_VOLUME], &[naming::CA_DIR]]
+        } else {
+            [&[]; 3]
+        };
         let mut check = |list_fields: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, names.section, list_fields, key, &reserved.concat(), diagnostics);
         };
-        check(&["extraEnv"], "name", &[names.env, security.env, join_env]);
-        check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_RESERVED_NAMES]);
-        check(&["extraVolumeMounts"], "mountPath", &[&reserved_mount_paths(cluster, &names), security.mount_paths]);
+        check(&["extraEnv"], "name", &[names.env, security.env, join_env, ca_env]);
+        check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ca_volume, ACL_RESERVED_NAMES]);
+        check(
+            &["extraVolumeMounts"],
+            "mountPath",
+            &[&reserved_mount_paths(cluster, &names), security.mount_paths, ca_mount],
+        );
         check(
             &["initContainers", "sidecars"],
             "name",

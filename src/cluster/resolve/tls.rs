@@ -16,7 +16,7 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
     if tls.secret.is_empty() {
         tls.secret = naming::certificate(&release.name);
         if tls.issuer.is_empty() {
-            let command = certificate_command(&release.namespace, &tls.secret);
+            let command = tls_secret_command(&release.namespace, &tls);
             diagnostics.push(
                 enabled_field
                     .error(code::INVALID_VALUE, "TLS has no certificate: neither `tls.secret` nor `tls.issuer` is set")
@@ -34,4 +34,15 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
 /// Returns the command that creates a TLS Secret.
 pub fn certificate_command(namespace: &str, secret: &str) -> String {
     format!("kubectl -n {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key")
+}
+
+/// Returns the command that creates the servers' TLS Secret. `kubectl create secret tls` cannot add `ca.crt`.
+pub(crate) fn tls_secret_command(namespace: &str, tls: &Tls) -> String {
+    if !tls.verify {
+        return certificate_command(namespace, &tls.secret);
+    }
+    format!(
+        "kubectl -n {namespace} create secret generic {} --type=kubernetes.io/tls --from-file=tls.crt,tls.key,ca.crt",
+        tls.secret
+    )
 }

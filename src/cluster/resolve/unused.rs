@@ -123,6 +123,12 @@ impl UnusedKeyChecker<'_> {
         } else if tls.issuer.is_empty() {
             self.report(&["tls.issuerKind"], "`tls.issuer` is not set, so cert-manager is not used");
         }
+        if tls.enabled && !self.cluster.uses_internal_tls() {
+            self.report(&["tls.verify"], "with `tls.mode: offered`, the components connect to each other without TLS");
+        }
+        if self.values.network_policy.clients.is_empty() {
+            self.report(&["networkPolicy.clients"], "an empty list allows every source");
+        }
         if self.cluster.topics.is_none() {
             self.report(&["topicsJob"], "the Job is not rendered, because `topics` and `groups` are empty");
         }

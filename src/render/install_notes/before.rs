@@ -5,7 +5,9 @@ use std::fmt::Write;
 use super::{EVERY_NODE, NodeCommands, Phase, Step, step};
 use crate::cluster::node_ports;
 use crate::cluster::retention::Retention;
-use crate::cluster::{Cluster, Login, certificate_command, naming, password_command, secret_command};
+use crate::cluster::{
+    Cluster, Login, certificate_command, naming, password_command, secret_command, tls_secret_command,
+};
 use crate::i18n::{Language, Localized};
 use crate::k8s::topology::ZONE_LABEL;
 use crate::render::{UID, shell_quote};
@@ -181,7 +183,7 @@ fn certificate_step(cluster: &Cluster) -> Option<Step> {
          PRIVATE KEY`); convert other formats with `openssl pkcs8 -topk8 -nocrypt`",
         "创建 TLS Secret（若尚不存在）；缺少它时 Pod 无法启动。私钥须为 PKCS#8 格式（`BEGIN PRIVATE KEY`）；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
     );
-    Some(prerequisite_step(description, &[], certificate_command(namespace, &tls.secret)))
+    Some(prerequisite_step(description, &[], tls_secret_command(namespace, tls)))
 }
 
 fn console_users_step(cluster: &Cluster) -> Option<Step> {

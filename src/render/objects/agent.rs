@@ -35,14 +35,20 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
-    let mut meta = Metadata::new(cluster, Component::Shared, config_map_name(cluster));
-    let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", &JAR_SHA256)];
-    meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
+    let meta = jar_metadata(cluster, config_map_name(cluster), &JAR_SHA256);
     renderer.emit(object(
         TEMPLATE,
         meta,
         context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() },
     ))
+}
+
+/// Returns the metadata of a ConfigMap with a jar from `agent/`. The annotations say how to verify the jar.
+pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Metadata {
+    let mut meta = Metadata::new(cluster, Component::Shared, name);
+    let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", sha256)];
+    meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
+    meta
 }
 
 /// Returns the name of the agent's ConfigMap, which includes a hash of the jar and its scripts.

@@ -34,7 +34,8 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         .chain(cluster.mounts_startup_config().then_some(startup_config))
         .chain([store::mount(cluster.brokers.persistence.r#type, &group.store_path), writable_mount("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker))
-        .chain([agent::mount(cluster, Role::Broker)]);
+        .chain([agent::mount(cluster, Role::Broker)])
+        .chain(tls::ca_mount(cluster));
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");

@@ -61,7 +61,7 @@ pub(super) fn server_container(
 /// that `mqadmin` can write its log.
 pub(super) fn with_tool_options(cluster: &Cluster, env: Env) -> Env {
     let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
-    let options: Vec<String> = home.into_iter().chain(tls::client_jvm_option(cluster).map(str::to_owned)).collect();
+    let options: Vec<String> = home.into_iter().chain(tls::client_jvm_options(cluster)).collect();
     if options.is_empty() { env } else { env.set("JAVA_TOOL_OPTIONS", &options.join(" ")) }
 }
 

@@ -1,5 +1,6 @@
 //! The objects of a cluster, their order, and the context of each template.
 
+mod acl_provider;
 mod agent;
 mod brokers;
 mod console;
@@ -35,6 +36,7 @@ use super::{Component, ObjectRenderer, Rendered};
 use crate::cluster::Cluster;
 use crate::diagnostic::Diagnostics;
 use crate::yaml;
+pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
 use metadata::{Metadata, pod_labels, string_map_subtree};
 pub use pod::UID;
@@ -60,6 +62,7 @@ pub(super) fn render_all(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Re
     controllers::render(cluster, renderer)?;
     // `kubectl apply` keeps this order, so the agent exists before any Pod that mounts it.
     agent::render(cluster, renderer)?;
+    acl_provider::render(cluster, renderer)?;
     brokers::render(cluster, renderer)?;
     proxies::render(cluster, renderer)?;
     console::render(cluster, renderer)?;

@@ -10,12 +10,17 @@ use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{mapping, sequence, subtree};
 use crate::rocketmq::ports;
+use crate::values::{AllowedClient, StringMap};
 use crate::yaml;
 
 /// The allowed source of a connection.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 enum IngressPeer {
     Anywhere,
+    /// The clients that may connect to name servers and brokers, and the cluster's own Pods.
+    DirectClients,
+    /// All clients, and the cluster's own Pods.
+    ProxyClients,
     /// Pods in any namespace.
     AllPods,
     BrokerGroup(u32),
@@ -62,7 +67,7 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
             if cluster.external.is_on_host_network() { IngressPeer::Anywhere } else { IngressPeer::Roles(roles) };
         [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<AllowedPorts>()
     };
-    let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), IngressPeer::Anywhere)];
+    let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), IngressPeer::DirectClients)];
     if cluster.has_embedded_controllers() {
         name_server_ports.extend(controller_ports(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
@@ -80,14 +85,18 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
 fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     let mut policies: Vec<Policy> = Vec::new();
     if let Some(proxies) = &cluster.proxies {
-        let clients = [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), IngressPeer::Anywhere));
+        let clients =
+            [ports::PROXY_GRPC, *proxies.remoting_port].map(|port| (u32::from(port), IngressPeer::ProxyClients));
         let metrics = BuiltinMetrics::new(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
         policies.push(policy(cluster, Role::Proxy, naming::proxies, clients.into_iter().chain(metrics).collect()));
     }
     if let Some(console) = &cluster.console {
         // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
         let from = if console.is_outside() { IngressPeer::Anywhere } else { IngressPeer::AllPods };
-        policies.push(policy(cluster, Role::Console, naming::console, vec![(u32::from(console.port), from)]));
+        // `kubectl port-forward` connects through the Pod's loopback interface, which no policy affects.
+        let is_closed = !console.is_outside() && cluster.allowed_clients().is_some();
+        let ports = if is_closed { Vec::new() } else { vec![(u32::from(console.port), from)] };
+        policies.push(policy(cluster, Role::Console, naming::console, ports));
     }
     if let Metrics::Exporter(exporter) = &cluster.metrics {
         let ports = vec![(u32::from(exporter.port), IngressPeer::AllPods)];
@@ -100,17 +109,18 @@ fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     policies
 }
 
-/// Returns the ports of a group's brokers with their allowed peers. Anyone may connect to the main port. RocketMQ's VIP
+/// Returns the ports of a group's brokers with their allowed peers. Clients connect to the main port. RocketMQ's VIP
 /// channel port and the replication port are for the group's own brokers.
 fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
     let same_group = IngressPeer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
-    let vip_peer = if cluster.external.brokers_use_external_addresses() { IngressPeer::Anywhere } else { same_group };
+    let vip_peer =
+        if cluster.external.brokers_use_external_addresses() { IngressPeer::DirectClients } else { same_group };
     let distinct_port_count = if group.has_one_port() { 1 } else { group.members.len() };
     let members = group.members.iter().take(distinct_port_count);
     let member_ports = |member: &Member| {
         let vip_rule = group.vip_port(member).map(|port| (port, vip_peer));
-        [(member.port, IngressPeer::Anywhere)].into_iter().chain(vip_rule)
+        [(member.port, IngressPeer::DirectClients)].into_iter().chain(vip_rule)
     };
     let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
     let replication_port = group.copy_port().map(|(_, port)| port);
@@ -120,15 +130,49 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
 }
 
 fn ingress_rule(cluster: &Cluster, port: u32, from: IngressPeer) -> yaml::Value {
-    let pods = |component| {
-        mapping([("podSelector", mapping([("matchLabels", string_map_yaml(selector(cluster, component)))]))])
-    };
+    let pods = |component| mapping([("podSelector", label_selector(&selector(cluster, component)))]);
     let from = match from {
         IngressPeer::Anywhere => yaml::Value::Null,
+        IngressPeer::DirectClients | IngressPeer::ProxyClients => client_peers(cluster, from),
         IngressPeer::AllPods => sequence([mapping([("namespaceSelector", mapping::<&str>([]))])]),
         IngressPeer::BrokerGroup(index) => sequence([pods(Component::Broker(index))]),
         IngressPeer::Roles(roles) => sequence(roles.iter().map(|role| pods(Component::Part(*role)))),
     };
     let port = mapping([("port", yaml::Value::Int(i64::from(port))), ("protocol", "TCP".into())]);
     mapping([("from", from), ("ports", sequence([port]))])
+}
+
+/// Returns the `from` list of a client port. Without `networkPolicy.clients` it is null, which allows every source.
+fn client_peers(cluster: &Cluster, from: IngressPeer) -> yaml::Value {
+    let Some(clients) = cluster.allowed_clients() else { return yaml::Value::Null };
+    let mut release_labels = selector(cluster, Component::Shared);
+    release_labels.remove("app.kubernetes.io/component");
+    let mut peers = vec![mapping([("podSelector", label_selector(&release_labels))])];
+    for client in clients.iter() {
+        if from == IngressPeer::ProxyClients || !client.proxies_only {
+            peers.push(client_peer(client));
+        }
+    }
+    sequence(peers)
+}
+
+fn client_peer(client: &AllowedClient) -> yaml::Value {
+    if !client.cidr.is_empty() {
+        let mut block = vec![("cidr", client.cidr.as_str().into())];
+        if !client.except.is_empty() {
+            block.push(("except", sequence(client.except.iter().map(|cidr| cidr.as_str().into()))));
+        }
+        return mapping([("ipBlock", mapping(block))]);
+    }
+    let namespaces = match client.namespace.as_str() {
+        "*" => mapping::<&str>([]),
+        "" => label_selector(&client.namespace_labels),
+        name => mapping([("matchLabels", mapping([("kubernetes.io/metadata.name", name.into())]))]),
+    };
+    mapping([("namespaceSelector", namespaces), ("podSelector", label_selector(&client.pod_labels))])
+}
+
+/// Returns null if there are no labels, because an empty selector would match everything.
+fn label_selector(labels: &StringMap) -> yaml::Value {
+    if labels.is_empty() { yaml::Value::Null } else { mapping([("matchLabels", string_map_yaml(labels))]) }
 }

@@ -13,7 +13,7 @@ use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, netwo
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::broker_config::OFFSET_QUERY_ALLOWLIST;
+use crate::render::broker_config::shared_acl_settings;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{port_or_null, subtree};
 use crate::rocketmq::ports;
@@ -67,7 +67,9 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     });
     if let Some(settings) = settings.as_object_mut() {
         if cluster.acl.is_some() {
-            settings.extend(ACL_SETTINGS.iter().map(|(key, value)| ((*key).to_owned(), (*value).into())));
+            for (key, value) in ACL_SETTINGS.into_iter().chain(shared_acl_settings(cluster, Role::Proxy)) {
+                settings.insert(key.to_owned(), value.into());
+            }
         }
         settings.extend(tls::proxy_settings(cluster));
         if let Some(bytes) = cluster.brokers.config_number(MAX_MESSAGE_SIZE_KEY) {
@@ -85,13 +87,10 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
 /// gRPC messages above 4 MiB.
 const MAX_MESSAGE_SIZE_KEY: &str = "maxMessageSize";
 
-/// Enables ACL. A proxy fetches users and permissions from the brokers, using its own credentials.
-const ACL_SETTINGS: [(&str, &str); 6] = [
-    ("authenticationEnabled", "true"),
+/// With ACL, a proxy fetches users and permissions from the brokers, using its own credentials.
+const ACL_SETTINGS: [(&str, &str); 3] = [
     ("authenticationMetadataProvider", "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"),
-    ("authorizationEnabled", "true"),
     ("authorizationMetadataProvider", "org.apache.rocketmq.proxy.auth.ProxyAuthorizationMetadataProvider"),
-    OFFSET_QUERY_ALLOWLIST,
     ("enableAclRpcHookForClusterMode", "true"),
 ];
 

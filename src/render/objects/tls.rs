@@ -24,6 +24,10 @@ const MOUNT_DIR: &str = "/run/tls";
 /// The certificate and key, under their standard names in a TLS Secret.
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
+const CA_KEY: &str = "ca.crt";
+
+/// In its default test mode, RocketMQ generates its own certificate and trusts every other.
+const NO_TEST_MODE: &str = "-Dtls.test.mode.enable=false";
 
 /// Renders the cert-manager Certificate for the cluster's host names and IP addresses, if the values name an issuer.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
@@ -54,21 +58,46 @@ pub(super) fn server_jvm_options(cluster: &Cluster) -> Vec<String> {
     let mode = if cluster.requires_tls() { "enforcing" } else { "permissive" };
     let server = [
         format!("-Dtls.server.mode={mode}"),
-        "-Dtls.test.mode.enable=false".to_owned(),
+        NO_TEST_MODE.to_owned(),
         format!("-Dtls.server.certPath={CERTIFICATE_FILE}"),
         format!("-Dtls.server.keyPath={KEY_FILE}"),
     ];
-    server.into_iter().chain(client_jvm_option(cluster).map(str::to_owned)).collect()
+    server.into_iter().chain(outgoing_jvm_options(cluster)).collect()
 }
 
-/// Returns the JVM option that enables TLS for outgoing connections.
-pub(super) fn client_jvm_option(cluster: &Cluster) -> Option<&'static str> {
-    cluster.uses_internal_tls().then_some("-Dtls.enable=true")
+/// Returns the JVM options of a tool that only connects to servers.
+pub(super) fn client_jvm_options(cluster: &Cluster) -> Vec<String> {
+    let mut options = outgoing_jvm_options(cluster);
+    if cluster.verifies_certificates() {
+        options.push(NO_TEST_MODE.to_owned());
+    }
+    options
 }
 
-/// Sets `TLS=required` if servers reject plaintext, so that scripts in the container connect with TLS.
+fn outgoing_jvm_options(cluster: &Cluster) -> Vec<String> {
+    let mut options = Vec::new();
+    if cluster.uses_internal_tls() {
+        options.push("-Dtls.enable=true".to_owned());
+    }
+    if cluster.verifies_certificates() {
+        options.push("-Dtls.client.authServer=true".to_owned());
+        options.push(format!("-Dtls.client.trustCertPath={}/{CA_KEY}", naming::CA_DIR));
+    }
+    options
+}
+
+/// Makes the agent connect with TLS if servers reject plaintext, or if it must verify them.
 pub(super) fn with_tls_env(cluster: &Cluster, env: Env) -> Env {
-    if cluster.requires_tls() { env.set("TLS", "required") } else { env }
+    let needs_tls = cluster.requires_tls() || cluster.verifies_certificates();
+    with_ca_env(cluster, if needs_tls { env.set("TLS", "required") } else { env })
+}
+
+/// Gives the agent and the collector the CA certificate, if they must verify servers.
+pub(super) fn with_ca_env(cluster: &Cluster, env: Env) -> Env {
+    if !cluster.verifies_certificates() {
+        return env;
+    }
+    env.set(naming::CA_VARIABLE, &format!("{}/{CA_KEY}", naming::CA_DIR))
 }
 
 /// Returns a proxy's TLS settings for gRPC. The proxy reloads a renewed certificate only if these settings and the JVM
@@ -102,4 +131,17 @@ pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let tls = cluster.tls.as_ref()?;
     let secret = mapping([("secretName", tls.secret.as_str().into())]);
     is_server(role).then(|| mapping([("name", VOLUME.into()), ("secret", secret)]))
+}
+
+pub(super) fn ca_mount(cluster: &Cluster) -> Option<yaml::Value> {
+    cluster.verifies_certificates().then(|| read_only_mount(naming::CA_VOLUME, naming::CA_DIR))
+}
+
+/// Returns a volume with only the CA certificate, so that tools do not get the private key. If the Secret has no
+/// `ca.crt`, the kubelet starts no container and reports the missing key.
+pub(super) fn ca_volume(cluster: &Cluster) -> Option<yaml::Value> {
+    let tls = cluster.tls.as_ref().filter(|_| cluster.verifies_certificates())?;
+    let item = mapping([("key", CA_KEY.into()), ("path", CA_KEY.into())]);
+    let secret = mapping([("secretName", tls.secret.as_str().into()), ("items", sequence([item]))]);
+    Some(mapping([("name", naming::CA_VOLUME.into()), ("secret", secret)]))
 }

@@ -3,7 +3,7 @@
 use minijinja::context;
 
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{ObjectRenderer, java, joined, workload_object};
+use super::{ObjectRenderer, java, joined, tls, workload_object};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -20,7 +20,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let container = ContainerSettings {
         working_dir: format!("{}/bin", cluster.image.home),
         command: ["sleep", "infinity"].map(str::to_owned).to_vec(),
-        env: joined::with_joined_env(cluster, java::with_tool_options(cluster, env)),
+        env: joined::with_joined_env(cluster, java::with_tool_options(cluster, tls::with_ca_env(cluster, env))),
         ..ContainerSettings::default()
     };
     if let Some(config_map) = joined::script_config_map(cluster, COMPONENT) {

@@ -14,6 +14,10 @@ section! {
         "The Secret with the ACL administrator's `username` and `password`. The cluster's components also \
          authenticate to each other as this user.",
         "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此 ACL 用户。";
+    "enforce" enforce: bool = Kind::Switch(true),
+        "Whether servers check requests. Set it to false only while you enable ACL on a running cluster: see \
+         docs/security.md.",
+        "服务端是否检查请求。仅在为运行中的集群启用 ACL 期间设为 false：见 docs/zh/security.md。";
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
         "ACL users for clients. Brokers create missing users at startup, but never update existing ones.",
         "客户端使用的 ACL 用户。Broker 启动时创建缺少的用户，但不会修改已有的用户。";

@@ -29,7 +29,11 @@ section! {
         /// This is the top-level `zones`, if it applies to the component. `cluster::resolve` sets it.
         #[doc(hidden)]
         #[serde(skip)]
-        zones: Option<Fact<u32>>
+        zones: Option<Fact<u32>>,
+        /// For name servers, this is `networkPolicy.clients`. `cluster::resolve` sets it.
+        #[doc(hidden)]
+        #[serde(skip)]
+        clients: Option<Fact<Vec<super::AllowedClient>>>
     };
     "labels" labels: StringMap = LABELS_KIND,
         "Extra labels for the component's objects and Pods.",

@@ -62,6 +62,35 @@ section! {
         "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. Requires a \
          network plugin that enforces them. With `hostNetwork`, broker and controller ports remain open.",
         "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
+    "clients" clients: Vec<AllowedClient> = Kind::Rows(&[AllowedClient::FIELDS]),
+        "The clients that may connect to name servers, brokers and proxies. The cluster's own Pods always may. If \
+         empty, every source may connect. See docs/security.md.",
+        "允许连接 NameServer、Broker 和 Proxy 的客户端。集群自身的 Pod 始终可以连接。留空则不限制来源。见 docs/zh/security.md。";
+}
+
+const SELECTOR_KIND: Kind = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE };
+
+section! {
+    /// A source of client connections: either an address block, or the Pods that meet all of the other conditions.
+    AllowedClient;
+    "namespace" namespace: String = Kind::optional_text(&format::NAMESPACE_OR_ALL),
+        "The namespace of the client Pods, or `*` for all namespaces.",
+        "客户端 Pod 所在的命名空间；`*` 表示所有命名空间。";
+    "namespaceLabels" namespace_labels: StringMap = SELECTOR_KIND,
+        "Labels that select the namespaces of the client Pods. Set either this or `namespace`.",
+        "用标签选择客户端 Pod 所在的命名空间。与 `namespace` 二选一。";
+    "podLabels" pod_labels: StringMap = SELECTOR_KIND,
+        "Labels that select the client Pods. Without a namespace, they select Pods in the cluster's own namespace.",
+        "用标签选择客户端 Pod。未指定命名空间时，只选择集群所在命名空间中的 Pod。";
+    "cidr" cidr: String = Kind::optional_text(&format::CIDR),
+        "An address block, such as `203.0.113.0/24`, for clients that are not Pods.",
+        "地址段，如 `203.0.113.0/24`，用于 Pod 以外的客户端。";
+    "except" except: Vec<String> = Kind::Texts(&format::CIDR),
+        "The parts of `cidr` to exclude.",
+        "从 `cidr` 中排除的地址段。";
+    "proxiesOnly" proxies_only: bool = Kind::Switch(false),
+        "Whether these clients may connect only to the proxies, and not to name servers or brokers.",
+        "是否只允许这些客户端连接 Proxy，而不能连接 NameServer 和 Broker。";
 }
 
 section! {

@@ -27,4 +27,8 @@ section! {
     "issuerKind" issuer_kind: IssuerKind = Kind::Choice { default: "ClusterIssuer", words: IssuerKind::NAMES },
         "The kind of the cert-manager issuer. An `Issuer` must be in the same namespace as the RocketMQ cluster.",
         "issuer 的类型。`Issuer` 须与集群在同一命名空间。";
+    "verify" verify: bool = Kind::Switch(false),
+        "Whether the components verify each other's certificates against `ca.crt` in the Secret. Pods cannot start \
+         without that key, and an expired certificate stops the cluster.",
+        "各组件是否用 Secret 中的 `ca.crt` 校验彼此的证书。缺少该键时 Pod 无法启动；证书过期会导致集群停止服务。";
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
@@ -76,6 +77,12 @@ final class Clients {
     DefaultMQPushConsumer pushConsumer(String group) {
         DefaultMQPushConsumer consumer =
             new DefaultMQPushConsumer(group, signature(), new AllocateMessageQueueAveragely());
+        configure(consumer, settings.pollMs());
+        return consumer;
+    }
+
+    DefaultLitePullConsumer litePullConsumer(String group) {
+        DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, signature());
         configure(consumer, settings.pollMs());
         return consumer;
     }

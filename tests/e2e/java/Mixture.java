@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
@@ -18,6 +19,7 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
+import org.apache.rocketmq.client.utils.MessageUtil;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
@@ -28,6 +30,7 @@ import org.apache.rocketmq.common.message.MessageExt;
  *
  * <p>What is `retried` fails when it is read for the first time. What is `ordered` has four keys, each of which keeps its order.
  * A `delayed` message has a delay level. A `timer` message has a delay in milliseconds, which needs RocketMQ 5.
+ * `lite-pull` is read by a lite pull consumer. A `request` is acknowledged when its reply arrives.
  */
 final class Mixture {
     private static final String GROUP = "mixture-";
@@ -39,7 +42,7 @@ final class Mixture {
 
     private final Clients clients;
     private final List<Thread> threads = new ArrayList<>();
-    private final List<DefaultMQPushConsumer> consumers = new ArrayList<>();
+    private final List<Runnable> consumerShutdowns = new ArrayList<>();
     private final Map<String, Kind> kinds = new LinkedHashMap<>();
     private volatile boolean isStopped;
 
@@ -63,8 +66,8 @@ final class Mixture {
         for (String name : names) {
             Kind kind = new Kind();
             kinds.put(name, kind);
-            consumers.add(read(name, kind));
             DefaultMQProducer producer = producer(name);
+            consumerShutdowns.add(name.equals("lite-pull") ? poll(name, kind)::shutdown : read(name, kind, producer)::shutdown);
             Thread thread = new Thread(() -> sendAll(producer, name, kind), "mixture-" + name);
             thread.setDaemon(true);
             threads.add(thread);
@@ -119,6 +122,9 @@ final class Mixture {
                 return producer.send(message, (queues, of, key) -> queues.get((int) ((long) key % KEYS) % queues.size()), number);
             case "transactional":
                 return producer.sendMessageInTransaction(message, null);
+            case "request":
+                producer.request(message, 3000);
+                return new SendResult(SendStatus.SEND_OK, null, null, null, 0);
             case "delayed":
                 message.setDelayTimeLevel(DELAY_LEVEL);
                 return producer.send(message);
@@ -131,7 +137,22 @@ final class Mixture {
         }
     }
 
-    private DefaultMQPushConsumer read(String name, Kind kind) throws Exception {
+    private DefaultLitePullConsumer poll(String name, Kind kind) throws Exception {
+        DefaultLitePullConsumer consumer = clients.litePullConsumer(GROUP + name);
+        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.subscribe(name, "*");
+        consumer.start();
+        Thread thread = new Thread(() -> {
+            while (consumer.isRunning()) {
+                consumer.poll(200).forEach(message -> receive(kind, message));
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+        return consumer;
+    }
+
+    private DefaultMQPushConsumer read(String name, Kind kind, DefaultMQProducer replier) throws Exception {
         DefaultMQPushConsumer consumer = clients.pushConsumer(GROUP + name);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.subscribe(name, "*");
@@ -142,6 +163,13 @@ final class Mixture {
             });
         } else {
             consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
+                if (name.equals("request")) {
+                    try {
+                        replier.send(MessageUtil.createReplyMessage(messages.get(0), new byte[1]));
+                    } catch (Exception error) {
+                        return ConsumeConcurrentlyStatus.RECONSUME_LATER;
+                    }
+                }
                 if (name.equals("retried") && messages.get(0).getReconsumeTimes() == 0) {
                     return ConsumeConcurrentlyStatus.RECONSUME_LATER;
                 }
@@ -179,7 +207,7 @@ final class Mixture {
         while (kinds.values().stream().anyMatch(kind -> lost(kind) > 0) && System.currentTimeMillis() < end) {
             Thread.sleep(200);
         }
-        consumers.forEach(DefaultMQPushConsumer::shutdown);
+        consumerShutdowns.forEach(Runnable::run);
         return report();
     }
 

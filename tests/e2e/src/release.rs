@@ -164,6 +164,12 @@ impl Release {
         pods
     }
 
+    /// Returns the address of a port of a component's first Pod.
+    pub fn pod_address(&self, component: &str, port: u16) -> Result<SocketAddr> {
+        let pod = self.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
+        Ok(SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port))
+    }
+
     /// Calls `query` with a RocketMQ admin client for the name servers that are running and reachable.
     pub fn with_admin_client<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();

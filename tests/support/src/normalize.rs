@@ -1,7 +1,7 @@
 //! Masks the output that changes with each build of the agent. `tests/agent.rs` checks those parts.
 
 /// The hashes in object names that change with the agent build, as `(text before the hash, hash length)`.
-const HASH_PREFIXES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
+const HASH_PREFIXES: [(&str, usize); 3] = [("-agent-", 10), ("-acl-", 10), ("-topics-", 6)];
 
 /// The annotation with the agent's hash. Its whole line is replaced, because the quoting depends on the hash.
 const CHECKSUM_ANNOTATION: &str = "    rmq.dev/agent-sha256: ";
@@ -19,7 +19,8 @@ fn mask_agent_files_and_checksum(text: &str) -> String {
         let can_continue_file = line.starts_with("    ") || line == "\n";
         is_in_file = is_in_file && can_continue_file;
         let starts_file = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
-        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(starts_file) {
+        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: ", "rmq-acl.jar: "].into_iter().find(starts_file)
+        {
             out.extend(["  ", name, "\"\"\n"]);
             is_in_file = true;
         } else if line.starts_with(CHECKSUM_ANNOTATION) {

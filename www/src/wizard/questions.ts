@@ -15,8 +15,8 @@ export interface RadioAnswers {
   data: "claim" | "local";
   /** The client protocol: `classic` is Remoting only, and `any` adds a proxy for gRPC clients. */
   library: "classic" | "any";
-  /** Whether ACL is enabled. */
-  accounts: "no" | "yes";
+  /** Whether ACL is enabled. `production` also adds TLS, a client list, expected traffic and alerts. */
+  accounts: "no" | "yes" | "production";
 }
 
 export interface Answers extends RadioAnswers {
@@ -85,6 +85,7 @@ export const QUESTIONS: readonly [
     answers: [
       { value: "no", label: "startAccountsNo" },
       { value: "yes", label: "startAccountsYes" },
+      { value: "production", label: "startAccountsProduction" },
     ],
   },
 ];

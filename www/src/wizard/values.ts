@@ -10,6 +10,9 @@ type YamlLine = string | false;
 /** The type of the proxy's Service, for each answer to the question of how clients connect. */
 const PROXY_SERVICES = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" };
 
+/** The placeholders for the networks of external clients, nodes and Pods (RFC 1918). */
+const PRIVATE_NETWORKS: readonly string[] = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
+
 /** Returns the text of the values, with the answers as a comment at the top. */
 export function generateValues(selected: Answers, t: Translate): string {
   const answers = applyConstraints(selected);
@@ -28,6 +31,8 @@ export function generateValues(selected: Answers, t: Translate): string {
     brokerSection(answers),
     proxySection(answers, t),
     aclSection(answers),
+    networkPolicySection(answers, t),
+    productionSection(answers, t),
     trialSection(answers),
   ];
   const blocks = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));
@@ -43,11 +48,14 @@ function nodesSection({ loss, clients, data }: Answers, t: Translate): YamlLine[
 }
 
 /** Returns the `external` values, which expose the brokers. Empty if all clients run inside Kubernetes. */
-function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[] {
+function externalSection({ clients, domain, accounts }: Answers, t: Translate): YamlLine[] {
   if (clients === "inside") return [];
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
   const name = domain.trim();
-  const loadBalancer = ["external:", "  type: loadBalancer"];
+  const loadBalancer: YamlLine[] = [
+    "external:", "  type: loadBalancer", "  loadBalancer:", `    # ${t("commentNetworks")}`, `    sourceRanges: [${PRIVATE_NETWORKS.join(", ")}]`,
+    accounts === "production" && "    trafficPolicy: Local",
+  ];
   if (name === "") return loadBalancer;
   // Quote anything but a plain domain name, so that the input cannot break the YAML.
   const scalar = /^[a-z][a-z\d-]*(\.[a-z\d-]+)+$/.test(name) ? name : JSON.stringify(name);
@@ -82,12 +90,32 @@ function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLi
   ];
 }
 
-/** Returns the values that enable ACL, with an example user and a NetworkPolicy. Empty if ACL was declined. */
+/** Returns the values that enable ACL, with an example user. Empty if ACL was declined. */
 function aclSection({ accounts: enabled }: Answers): YamlLine[] {
   if (enabled === "no") return [];
   return [
     "acl:", "  enabled: true", "  adminSecret: rocketmq-admin", "  users:", "  - name: orders", "    secret: orders-account", "    rules:",
-    "    - topic: orders", '    - group: "*"', "      allow: sub", "", "networkPolicy:", "  enabled: true",
+    "    - topic: orders", '    - group: "*"', "      allow: sub",
+  ];
+}
+
+/** Returns the NetworkPolicy values that go with ACL. The production profile adds a client list. */
+function networkPolicySection({ accounts, clients }: Answers, t: Translate): YamlLine[] {
+  if (accounts === "no") return [];
+  const lines: YamlLine[] = ["networkPolicy:", "  enabled: true"];
+  if (accounts !== "production") return lines;
+  lines.push("  clients:", `  # ${t("commentClients")}`, "  - namespace: shop");
+  if (clients !== "inside") lines.push(`  # ${t("commentNetworks")}`, ...PRIVATE_NETWORKS.map((cidr) => `  - cidr: ${cidr}`));
+  return lines;
+}
+
+/** Returns the rest of the production profile: TLS, the expected traffic and alerts. */
+function productionSection({ accounts, loss }: Answers, t: Translate): YamlLine[] {
+  if (accounts !== "production") return [];
+  return [
+    "tls:", "  enabled: true", "  secret: rocketmq-tls", "  verify: true", "",
+    "topics:", "- name: orders", loss !== "trial" && "traffic: {perSecond: 40, size: 1Ki}", "",
+    `# ${t("commentAlerts")}`, "metrics:", "  podMonitor: {enabled: true}", "  alerts: {enabled: true}",
   ];
 }
 

@@ -7,12 +7,13 @@ use crate::tools::clients::{CLIENT_LOCATIONS, PROXY_LANGUAGES, REMOTING_LANGUAGE
 
 /// Clusters with external access. Each has a name, the `rmq` arguments, and the client languages to test.
 /// The clusters cover advertised host names in each mode, advertised IP addresses, and proxies.
-pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 9] = [
+pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 10] = [
     ("three-nodes", "-f examples/three-nodes.yaml", REMOTING_LANGUAGES),
     ("by-address", "-f examples/by-address.yaml", REMOTING_LANGUAGES),
     ("proxies", "-f examples/proxies.yaml", PROXY_LANGUAGES),
     ("load-balancers", "-f examples/load-balancers.yaml", &["java", "java-grpc"]),
     ("accounts", "-f examples/accounts.yaml", &["java", "java-grpc", "python"]),
+    ("acl", "-f tests/e2e/values/acl.yaml", &["java", "spring", "go", "java-grpc", "go-grpc", "python", "node"]),
     ("host-network", "-f examples/host-network.yaml --set broker.groups=2", &["java"]),
     (
         "three-nodes-controller",

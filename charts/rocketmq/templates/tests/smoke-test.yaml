@@ -27,8 +27,16 @@
   (dict "name" "TIMEOUT" "value" ($test.timeout | int | toString)) -}}
 {{- $fixedIds := include "rmq.isOn" (dig "podSecurity" "fixedIds" true $values) | not | not -}}
 {{- $java := ternary list (list "-Duser.home=/home/rocketmq") $fixedIds -}}
+{{- $ca := dict "mounts" list "volumes" list -}}
 {{- if and (include "rmq.isOn" $values.tls.enabled) (ne $values.tls.mode "offered") -}}
 {{- $java = append $java "-Dtls.enable=true" -}}
+{{- if include "rmq.isOn" $values.tls.verify -}}
+{{- $java = append $java "-Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false" -}}
+{{- $secret := dict "secretName" ($values.tls.secret | default (printf "%s-tls" $name)) "items" (list (dict "key" "ca.crt" "path" "ca.crt")) -}}
+{{- $ca = dict
+  "mounts" (list (dict "name" "ca-for-tls-verify" "mountPath" "/run/tls-ca" "readOnly" true))
+  "volumes" (list (dict "name" "ca-for-tls-verify" "secret" $secret)) -}}
+{{- end -}}
 {{- end -}}
 {{- if $java -}}
 {{- $env = append $env (dict "name" "JAVA_TOOL_OPTIONS" "value" (join " " $java)) -}}
@@ -145,7 +153,7 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
-        {{- with concat $account.mounts $test.extraVolumeMounts }}
+        {{- with concat $account.mounts $test.extraVolumeMounts $ca.mounts }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
       {{- with $test.sidecars }}
@@ -158,6 +166,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
-      {{- with concat $account.volumes $test.extraVolumes }}
+      {{- with concat $account.volumes $test.extraVolumes $ca.volumes }}
       {{- toYaml . | nindent 6 }}
       {{- end }}

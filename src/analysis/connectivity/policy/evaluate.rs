@@ -220,6 +220,7 @@ impl Policies {
         for peer in &rule.peers {
             let size = match peer {
                 RulePeer::Pods { namespaces, pods } => namespaces.iter().chain(pods).map(comparison_cost).sum(),
+                RulePeer::Components(pods) => comparison_cost(pods),
                 RulePeer::IpBlock { except, .. } => except.len(),
             };
             if !self.spend_comparisons(1 + size) {
@@ -245,15 +246,18 @@ impl Policies {
             (RulePeer::IpBlock { .. }, Peer::External) => Match::Some,
             // A peer without any field is invalid (the API server rejects it), so its match is unknown.
             (RulePeer::IpBlock { .. } | RulePeer::Pods { namespaces: None, pods: None }, _) => Match::Maybe,
-            (RulePeer::Pods { .. }, Peer::External | Peer::Address) => Match::No,
-            (RulePeer::Pods { namespaces, pods }, other) => {
-                let by_labels = match_pod_labels(pods.as_ref(), namespaces.as_ref(), other);
-                // Most network plugins treat traffic from a `hostNetwork` Pod as traffic from its node.
-                let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
-                let best_possible = if is_node { Match::Maybe } else { Match::Yes };
-                by_labels.min(self.match_peer_namespace(namespaces.as_ref(), request)).min(best_possible)
-            }
+            (RulePeer::Components(pods), Peer::Pod(_)) => self.match_pods(None, Some(pods), request),
+            (RulePeer::Pods { .. }, Peer::External | Peer::Address) | (RulePeer::Components(_), _) => Match::No,
+            (RulePeer::Pods { namespaces, pods }, _) => self.match_pods(namespaces.as_ref(), pods.as_ref(), request),
         }
+    }
+
+    fn match_pods(&self, namespaces: Option<&Selector>, pods: Option<&Selector>, request: &Request<'_>) -> Match {
+        let by_labels = match_pod_labels(pods, namespaces, request.peer);
+        // Most network plugins treat traffic from a `hostNetwork` Pod as traffic from its node.
+        let is_node = matches!(request.peer, Peer::Pod(pod) if pod.is_on_host_network);
+        let best_possible = if is_node { Match::Maybe } else { Match::Yes };
+        by_labels.min(self.match_peer_namespace(namespaces, request)).min(best_possible)
     }
 
     /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
@@ -372,6 +376,7 @@ fn to_allowed_source(peer: &RulePeer) -> AllowedSource {
     match peer {
         RulePeer::IpBlock { cidr, except } => AllowedSource::Cidr { cidr: cidr.clone(), except: except.clone() },
         RulePeer::Pods { namespaces, pods } => AllowedSource::Pods { namespaces: text(namespaces), pods: text(pods) },
+        RulePeer::Components(pods) => AllowedSource::Pods { namespaces: None, pods: Some(selector_text(pods)) },
     }
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 pub(super) use evaluate::{Decision, Peer, Pod};
 
-use crate::analysis::discovery::{Labels, Selector};
+use crate::analysis::discovery::{Labels, Selector, is_rendered_by_rmq};
 use crate::k8s::documents::{self, Identity, Object};
 use crate::yaml::{Mapping, Node, Value};
 
@@ -45,8 +45,16 @@ struct Rule {
 
 /// An entry in the `from` or `to` list of a rule.
 enum RulePeer {
-    Pods { namespaces: Option<Selector>, pods: Option<Selector> },
-    IpBlock { cidr: String, except: Vec<String> },
+    Pods {
+        namespaces: Option<Selector>,
+        pods: Option<Selector>,
+    },
+    /// The Pods of the RocketMQ cluster itself, in a policy that `rmq` rendered. No client is among them.
+    Components(Selector),
+    IpBlock {
+        cidr: String,
+        except: Vec<String>,
+    },
 }
 
 struct RulePort {
@@ -153,7 +161,7 @@ impl Policy {
             let restricts_ingress = types.is_empty() || lists_type("Ingress");
             let restricts_egress = if types.is_empty() { !items("egress").is_empty() } else { lists_type("Egress") };
             let read_rules = |field, peers_field| -> Vec<Rule> {
-                items(field).iter().map(|rule| Rule::new(rule, peers_field)).collect()
+                items(field).iter().map(|rule| Rule::new(node, rule, peers_field)).collect()
             };
             return Some(Self {
                 identity: identity.clone(),
@@ -180,14 +188,14 @@ impl Policy {
 
 impl Rule {
     /// Reads a rule. `peers_field` is the name of the field that lists its peers: `from` or `to`.
-    fn new(node: &Node, peers_field: &str) -> Self {
-        let peers = node.items(peers_field).iter().map(RulePeer::new).collect();
+    fn new(policy: &Node, node: &Node, peers_field: &str) -> Self {
+        let peers = node.items(peers_field).iter().map(|peer| RulePeer::new(policy, peer)).collect();
         Self { peers, ports: node.items("ports").iter().map(RulePort::new).collect() }
     }
 }
 
 impl RulePeer {
-    fn new(node: &Node) -> Self {
+    fn new(policy: &Node, node: &Node) -> Self {
         let selector = |field| node.get(field).and_then(Selector::from_node);
         if let Some(block) = node.get("ipBlock")
             && let Some(cidr) = block.get("cidr").and_then(Node::scalar_to_string)
@@ -195,7 +203,15 @@ impl RulePeer {
             let except = block.items("except").iter().filter_map(Node::scalar_to_string).collect();
             return Self::IpBlock { cidr, except };
         }
-        Self::Pods { namespaces: selector("namespaceSelector"), pods: selector("podSelector") }
+        match (selector("namespaceSelector"), selector("podSelector")) {
+            (None, Some(pods))
+                if is_rendered_by_rmq(policy)
+                    && pods.labels.get("app.kubernetes.io/name").is_some_and(|name| name == "rocketmq") =>
+            {
+                Self::Components(pods)
+            }
+            (namespaces, pods) => Self::Pods { namespaces, pods },
+        }
     }
 }
 

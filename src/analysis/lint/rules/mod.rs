@@ -151,4 +151,8 @@ rules! {
     default_login
     vulnerable_version
     controller_port_open
+    open_load_balancer
+    open_node_port
+    acl_incomplete
+    client_list_ineffective
 }

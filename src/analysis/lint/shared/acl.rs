@@ -14,3 +14,8 @@ pub(crate) fn reads_acl_file(server: &Server<'_>) -> bool {
 pub(crate) fn mounted_acl_file<'s>(context: &LintContext<'s>, server: &Server<'_>) -> Option<&'s ConfigText> {
     context.inventory.files_in(server.component)?.into_iter().find(|file| file.key.contains("plain_acl"))
 }
+
+/// Returns true if a mount hides the ACL file in the image's `conf` directory.
+pub(crate) fn replaces_acl_file(mount_path: &str, conf_directory: &str) -> bool {
+    mount_path.strip_prefix(conf_directory).is_some_and(|file| matches!(file, "" | "/") || file.contains("acl"))
+}

@@ -4,6 +4,7 @@ pub(super) mod acl;
 pub(super) mod brokers;
 pub(super) mod config_keys;
 pub(super) mod dashboards;
+pub(super) mod exposure;
 pub(super) mod harmful_setting;
 pub(super) mod hosts;
 pub(super) mod memory;

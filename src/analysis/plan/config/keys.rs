@@ -7,8 +7,9 @@ use std::ops::RangeInclusive;
 use super::{ChangedSetting, addresses, raft};
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
-use crate::analysis::plan::{Effect, Severity, retention};
+use crate::analysis::plan::{Effect, Severity, retention, security};
 use crate::cluster::Role;
+use crate::cluster::access_control::PROVIDER_KEY;
 use crate::cluster::retention::BATCH_KEY;
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::TimerConfig;
@@ -366,7 +367,8 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
         || matches!(key, "aclEnable" | "migrateAuthFromV1Enabled" | "enableAclRpcHookForClusterMode");
     let is_pool_size = |size: &str| size.parse().is_ok_and(|size| SAFE_THREAD_POOL_SIZES.contains(&size));
     match key {
-        _ if is_auth => reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some()),
+        PROVIDER_KEY if !context.pair.is_acl_switched() => security::assess_provider(context.pair, setting.new_value()),
+        _ if is_auth => reported_elsewhere_if(context.pair.is_acl_switched()),
         // `rmq` changes the `tls*` keys together with the JVM's TLS options, so the effect is reported for those
         // options.
         _ if key.starts_with("tls") => reported_elsewhere_if(is_rendered && is_tls_switched(context.pair)),

@@ -26,7 +26,8 @@ pub(super) use addresses::assess_name_server_list;
 pub(super) use keys::PERM_WRITE;
 
 /// The string-valued config keys that cannot hold a password, so the plan may print their values.
-const NON_SECRET_STRING_KEYS: [&str; 8] = [
+const NON_SECRET_STRING_KEYS: [&str; 9] = [
+    "authorizationProvider",
     "brokerClusterName",
     "brokerIP1",
     "brokerIP2",

@@ -6,7 +6,7 @@ use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use crate::analysis::plan::{Severity, config};
+use crate::analysis::plan::{Severity, config, security};
 use crate::diagnostic::msg;
 
 /// Records the verdicts on one changed field of an object. A changed file in a ConfigMap can have several verdicts.
@@ -52,7 +52,9 @@ fn assess_field(
         }
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
-        ("NetworkPolicy", ["spec", ..]) => lifecycle::assess_network_policy(pair.comparison),
+        ("NetworkPolicy", ["spec", ..]) => {
+            security::assess_client_list(pair).unwrap_or_else(|| lifecycle::assess_network_policy(pair.comparison))
+        }
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
             Severity::Small,
             msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),

@@ -68,9 +68,7 @@ pub(super) fn assess_change(
             if change.values().iter().flatten().all(|path| !path.contains(char::is_whitespace)) =>
         {
             reported_elsewhere_if(
-                server.is_some()
-                    && context.has_known_config
-                    && (!is_rendered || pair.comparison.changed_acl_requirement().is_some()),
+                server.is_some() && context.has_known_config && (!is_rendered || pair.is_acl_switched()),
             )
         }
         ["args" | "command", option] if server.is_some() => {
@@ -88,7 +86,7 @@ pub(super) fn assess_change(
         ["securityContext", rest @ ..] => pod::assess_security_context(context, rest, change),
         ["volumeMounts", "/run/tls"] if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
         ["volumeMounts", "/run/rocketmq" | "/run/broker.conf"] if is_rendered => {
-            reported_elsewhere_if(pair.comparison.changed_acl_requirement().is_some())
+            reported_elsewhere_if(pair.is_acl_switched())
         }
         ["volumeMounts", ..] => reported_elsewhere_if(matches!(context.store, StoreChange::Moved(_))),
         ["terminationMessagePath" | "terminationMessagePolicy"] => {

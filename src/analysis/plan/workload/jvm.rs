@@ -53,9 +53,7 @@ pub(super) fn assess_option(
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
         ),
-        "-Drocketmq.acl.plain.file" => {
-            reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some())
-        }
+        "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.is_acl_switched()),
         _ => NOT_ASSESSED,
     }
 }

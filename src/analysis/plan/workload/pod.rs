@@ -10,7 +10,7 @@ use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
-use crate::analysis::plan::{Effect, Severity, agent};
+use crate::analysis::plan::{Effect, Severity, agent, security};
 use crate::diagnostic::msg;
 
 /// The possible container names of `rmq`'s coordinator sidecar. `rmq` uses the second name if a user's container is
@@ -23,6 +23,7 @@ pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdi
     match path_in_pod_template(context.pair, &path) {
         Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
         Some(["spec", rest @ ..]) => agent::assess_pod_field(context.pair, rest, change)
+            .or_else(|| security::assess_pod_field(context.pair, rest, change))
             .unwrap_or_else(|| assess_spec_field(context, rest, change)),
         _ => NOT_ASSESSED,
     }
@@ -41,9 +42,7 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
         {
             assess_coordinator(context, change)
         }
-        ["initContainers", "credentials"] if is_rendered => {
-            reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some())
-        }
+        ["initContainers", "credentials"] if is_rendered => reported_elsewhere_if(context.pair.is_acl_switched()),
         // The only effect of the `join` init container is to block a broker whose name is already in use. The effect of
         // this change is reported for `namesrvAddr`.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
@@ -114,9 +113,7 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
     let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
     match (name, path) {
         ("certificate", []) if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
-        ("secrets" | "credentials", []) if is_rendered && pair.comparison.changed_acl_requirement().is_some() => {
-            Verdict::Covered
-        }
+        ("secrets" | "credentials", []) if is_rendered && pair.is_acl_switched() => Verdict::Covered,
         ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => assess_credentials(pair, file, rest),
         // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {

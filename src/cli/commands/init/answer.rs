@@ -30,9 +30,14 @@ pub(super) fn parse_name(answer: &str) -> Result<String, InvalidAnswer> {
 /// Parses the answer to "Is message loss acceptable?": yes selects standalone mode, and no or an empty answer selects
 /// controller mode.
 pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
+    Ok(if parse_yes(answer)? { Mode::Standalone } else { Mode::Controller })
+}
+
+/// Parses the answer to a yes-or-no question. An empty answer means no.
+pub(super) fn parse_yes(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
-        "" | "no" | "n" => Ok(Mode::Controller),
-        "yes" | "y" => Ok(Mode::Standalone),
+        "" | "no" | "n" => Ok(false),
+        "yes" | "y" => Ok(true),
         _ => reject(msg!("expected no or yes, found `{}`", answer), "enter one of these two values"),
     }
 }

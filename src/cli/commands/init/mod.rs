@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::i18n::Language;
 use crate::pipeline;
 use crate::render::shell_quote;
-use crate::values::{self, Exposure, Input, Mode, Starter, Storage};
+use crate::values::{self, Exposure, Input, Mode, Profile, Starter, Storage};
 use clap::{Arg, ArgMatches, Command};
 
 use super::flags::{choice, option, repeatable_option, switch};
@@ -28,6 +28,7 @@ In a terminal, `init` prompts for any setting that you did not specify. Otherwis
 
 Examples:
   {program} init values.yaml
+  {program} init values.yaml --profile production
   {program} init values.yaml --mode standalone
   {program} init values.yaml --node node1=192.168.1.176 --node node2=192.168.1.177 --node node3=192.168.1.178
   {program} init --registry registry.example:5000 --storage local --path /data/rocketmq > values.yaml",
@@ -40,6 +41,7 @@ Examples:
 fn define(command: Command) -> Command {
     let storage_help = "Where to store messages: in PVCs (claim) or in directories on the nodes (local)";
     let mode_help = "Replication mode, which determines what happens when a broker fails; default: controller";
+    let profile_help = "production adds ACL, TLS, a client list, three zones and alerts; default: basic";
     let language_help = "Language of the comments; default: from $LANG";
     let node_help =
         "Node name and the address that clients use to reach it; repeat for each broker, e.g. node1=192.168.1.176";
@@ -47,6 +49,7 @@ fn define(command: Command) -> Command {
     command.arg(paths::mark_output_file(file)).args([
         option("name", "NAME", "Name of the cluster").default_value("rocketmq"),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
+        choice("profile", "PROFILE", &["basic", "production"], profile_help),
         choice("mode", "MODE", Mode::NAMES, mode_help),
         repeatable_option("node", "NAME=ADDRESS", node_help),
         option("zones", "COUNT", "Number of availability zones to spread the Pods across, e.g. 3; default: none"),
@@ -60,8 +63,11 @@ fn define(command: Command) -> Command {
     ])
 }
 
-/// Returns a usage error if the storage flags contradict each other.
+/// Returns a usage error if the flags contradict each other.
 fn validate(matches: &ArgMatches) -> Option<Message> {
+    if is_production(matches) && string_arg(matches, "mode") == Some("dledger") {
+        return Some(msg!("`--profile production` cannot be used with `--mode dledger`, which has no ACL 2.0 or TLS"));
+    }
     match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
         (_, Some(_), Some(_)) => {
             Some(msg!("`--storage-class` (for PVCs) cannot be used with `--path` (for local storage)"))
@@ -83,7 +89,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let is_interactive = io::is_interactive();
     let starter = collect_answers(matches, is_interactive.then_some(&mut terminal), session)?;
     let zones = collect_zones(matches, is_interactive.then_some(&mut terminal), starter.mode)?;
-    let text = values::starter_with_zones(&starter, zones);
+    let profile = collect_profile(matches, is_interactive.then_some(&mut terminal), starter.mode)?;
+    let text = values::starter_with_profile(&starter, zones, profile);
     check_values_render(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced {
@@ -155,22 +162,45 @@ fn collect_answers(
 
 /// Returns the number of zones from `--zones`, or prompts for it.
 ///
-/// There is no prompt for a cluster without replicas. There is also none if flags answer all other prompts, so that
-/// such a command line never waits for input.
+/// There is no prompt for a cluster without replicas. Without a prompt, the production profile has three zones, unless
+/// `--node` chooses the nodes.
 fn collect_zones(
     matches: &ArgMatches,
     prompter: Option<&mut dyn Prompter>,
     mode: Mode,
 ) -> Result<Option<u32>, Diagnostics> {
-    let is_given = |name| string_arg(matches, name).is_some();
-    let has_other_prompts = !is_given("mode")
-        || !is_given("registry")
-        || string_args(matches, "node").is_empty()
-        || storage_from_flags(matches)?.is_none();
+    let is_replicated = mode != Mode::Standalone;
     match (string_arg(matches, "zones"), prompter) {
-        (None, Some(prompter)) if has_other_prompts && mode != Mode::Standalone => prompt::ask_zones(prompter),
+        (None, Some(prompter)) if is_replicated && has_open_questions(matches)? => prompt::ask_zones(prompter),
+        (None, _) if is_replicated && is_production(matches) && string_args(matches, "node").is_empty() => Ok(Some(3)),
         (given, _) => Ok(answer::parse_zones(given.unwrap_or_default())?),
     }
+}
+
+/// Returns the profile from `--profile`, or prompts for it.
+fn collect_profile(
+    matches: &ArgMatches,
+    prompter: Option<&mut dyn Prompter>,
+    mode: Mode,
+) -> Result<Profile, Diagnostics> {
+    match (string_arg(matches, "profile"), prompter) {
+        (None, Some(prompter)) if mode != Mode::Dledger && has_open_questions(matches)? => {
+            prompt::ask_profile(prompter)
+        }
+        _ => Ok(if is_production(matches) { Profile::Production } else { Profile::Basic }),
+    }
+}
+
+fn is_production(matches: &ArgMatches) -> bool {
+    string_arg(matches, "profile") == Some("production")
+}
+
+/// Returns false if flags give the mode, the registry, the nodes and the storage. Such a command never waits for input.
+fn has_open_questions(matches: &ArgMatches) -> Result<bool, InvalidAnswer> {
+    Ok(string_arg(matches, "mode").is_none()
+        || string_arg(matches, "registry").is_none()
+        || string_args(matches, "node").is_empty()
+        || storage_from_flags(matches)?.is_none())
 }
 
 /// Returns the storage that `--storage`, `--storage-class` and `--path` select; `None` if none of them is given.

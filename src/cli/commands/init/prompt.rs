@@ -1,7 +1,7 @@
 //! The interactive prompts of `rmq init`. An invalid answer is explained, and the prompt is repeated.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
-use crate::values::{Mode, Storage};
+use crate::values::{Mode, Profile, Storage};
 
 use super::answer::{self, InvalidAnswer};
 use crate::cli::{io, language};
@@ -86,6 +86,13 @@ pub(super) fn ask_registry(prompter: &mut dyn Prompter) -> Result<String, Diagno
 pub(super) fn ask_zones(prompter: &mut dyn Prompter) -> Result<Option<u32>, Diagnostics> {
     let prompt = msg!("Availability zones to spread the Pods across; 3 survive a zone outage (leave empty for none):");
     ask_until_valid(prompter, "\n", &prompt, answer::parse_zones)
+}
+
+pub(super) fn ask_profile(prompter: &mut dyn Prompter) -> Result<Profile, Diagnostics> {
+    let question = msg!("Is this a production cluster? It then gets ACL, TLS, a client list and Prometheus alerts.");
+    prompter.print_message("\n", &question, "\n");
+    let is_production = ask_until_valid(prompter, "", &msg!("no or yes [no]:"), answer::parse_yes)?;
+    Ok(if is_production { Profile::Production } else { Profile::Basic })
 }
 
 /// Asks for the storage. Local storage is offered only if the user has named nodes.

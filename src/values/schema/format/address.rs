@@ -1,8 +1,9 @@
 //! Addresses and domains.
 
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::net::{Ipv4Addr, Ipv6Addr};
 
 use super::{Format, FormatError, check_dns_name, require};
+use crate::k8s::cidr::Cidr;
 
 /// The address of a node: IPv4 or a DNS name.
 pub const ADDRESS: Format = Format {
@@ -44,19 +45,7 @@ pub const CIDR: Format = Format {
 
 /// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
 fn check_cidr(text: &str) -> Result<(), FormatError> {
-    let (address_text, prefix_text) = text.split_once('/').ok_or(FormatError::Plain)?;
-    let address: IpAddr = address_text.parse().map_err(|_| FormatError::Plain)?;
-    let prefix_length: u32 = prefix_text.parse().map_err(|_| FormatError::Plain)?;
-    let (address_bits, width) = match address {
-        IpAddr::V4(address) => (u128::from(address.to_bits()), 32),
-        IpAddr::V6(address) => (address.to_bits(), 128),
-    };
-    if prefix_length > width {
-        return Err(FormatError::Plain);
-    }
-    let host_bit_count = width - prefix_length;
-    let has_host_bits = address_bits.trailing_zeros() < host_bit_count;
-    if has_host_bits {
+    if Cidr::parse(text).ok_or(FormatError::Plain)?.has_host_bits() {
         return Err(FormatError::Because("use the network address of the range: all host bits must be 0"));
     }
     Ok(())

@@ -1,6 +1,6 @@
 //! String formats that the Kubernetes API server requires.
 
-use super::{Format, FormatError, has_alphanumeric_ends, is_dns_name, require};
+use super::{Format, FormatError, has_alphanumeric_ends, is_dns_label, is_dns_name, require};
 use crate::k8s::Quantity;
 
 /// Any single-line or multi-line string.
@@ -17,6 +17,15 @@ pub const NAME: Format = Format {
     help: "use at most 253 lower-case letters, digits, `-` and `.`; start and end with a letter or digit",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
     check: |text| require(is_dns_name(text)),
+};
+
+/// The name of a namespace, or `*`.
+pub(crate) const NAMESPACE_OR_ALL: Format = Format {
+    expected: "a namespace name or `*`",
+    help: "use one name of at most 63 lower-case letters, digits and `-`; select several namespaces with \
+           `namespaceLabels`",
+    pattern: Some("^([*]|[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)$"),
+    check: |text| require(text == "*" || is_dns_label(text)),
 };
 
 /// The name of an existing Secret.

@@ -12,10 +12,10 @@ mod timezone;
 pub(crate) use address::SERVER_ADDRESS;
 pub use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
 pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
-pub(crate) use kubernetes::MESSAGE_SIZE;
 pub use kubernetes::{
     ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT, USER_LABEL_KEY,
 };
+pub(crate) use kubernetes::{MESSAGE_SIZE, NAMESPACE_OR_ALL};
 pub use patch::{KIND, PATCH_OPERATION, POINTER};
 pub(crate) use rocketmq::contains_second_option;
 pub use rocketmq::{

@@ -178,7 +178,13 @@ fn build_dev(dev: &Path) -> Result<()> {
 /// Adds the image's content: the RocketMQ jars, the start scripts and the logging configuration.
 fn install_image_content(root: &Path, image: &ImageContent) -> Result<()> {
     let home = host_path(root, &image.home);
-    bind_read_only(&image.jars, &home.join("lib"))?;
+    // `lib` holds links, so that a Pod can mount another jar into it.
+    bind_read_only(&image.jars, &home.join(".jars"))?;
+    let lib = create_directory(&home.join("lib"))?;
+    for jar in fs::read_dir(&image.jars)? {
+        let name = jar?.file_name();
+        symlink(Path::new("../.jars").join(&name), lib.join(name))?;
+    }
     image_files::write(&home)?;
     let user_home = root.join("home/rocketmq");
     chown(&user_home, Some(IMAGE_UID), Some(IMAGE_UID)).context("cannot give /home/rocketmq to its user")

@@ -66,14 +66,18 @@ fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
 
 /// Returns a policy peer's source addresses in nftables syntax, or `None` if the peer selects no Pod.
 fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
-    // Only two forms are supported: an empty `namespaceSelector`, which selects all Pods, and a lone `podSelector`.
-    if peer["namespaceSelector"] == serde_json::json!({}) {
+    if *peer == serde_json::json!({"namespaceSelector": {}}) {
         return Ok(Some(POD_CIDR.to_owned()));
     }
-    if peer["podSelector"].is_null() || peer.as_object().is_some_and(|fields| fields.len() != 1) {
+    // Of the other selectors for namespaces, only one with the namespace's name is supported.
+    let namespace = match &peer["namespaceSelector"] {
+        Value::Null if peer["podSelector"].is_object() => &policy["metadata"]["namespace"],
+        selector => &selector["matchLabels"]["kubernetes.io/metadata.name"],
+    };
+    if namespace.is_null() {
         bail!("the peer {peer} is not supported");
     }
-    let in_namespace = |pod: &&Value| pod["metadata"]["namespace"] == policy["metadata"]["namespace"];
+    let in_namespace = |pod: &&Value| pod["metadata"]["namespace"] == *namespace;
     let selected = pods.iter().filter(in_namespace).filter(|pod| selects_pod(&peer["podSelector"], pod));
     let addresses: Vec<String> = selected.filter_map(pod_ip).map(|address| address.to_string()).collect();
     Ok((!addresses.is_empty()).then(|| format!("{{ {} }}", addresses.join(", "))))

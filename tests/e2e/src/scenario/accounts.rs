@@ -1,6 +1,6 @@
 //! ACL and TLS: clients fail without an ACL user, with a wrong password, without a matching rule, or with the wrong CA.
 
-use std::net::{SocketAddr, TcpStream};
+use std::net::TcpStream;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -55,7 +55,7 @@ pub(super) const TLS_SECRET_NAME: &str = "rocketmq-tls";
 const WAIT_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The initial password of the ACL user `orders`.
-const ORDERS_PASSWORD: &str = "0rders";
+pub(super) const ORDERS_PASSWORD: &str = "0rders";
 
 /// The name and password in the Secret `rocketmq-admin`.
 pub(super) const ADMIN_CREDENTIALS: [&str; 2] = ["admin", "R00t-of:all%evil"];
@@ -69,14 +69,19 @@ pub(super) fn install(
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
-    let [admin_name, admin_password] = ADMIN_CREDENTIALS;
     let tls_data = authority.sign(&render_certificate(&release)?)?;
-    release.add_secret("rocketmq-admin", &json!({"username": admin_name, "password": admin_password}))?;
-    release.add_secret("orders-account", &json!({"password": ORDERS_PASSWORD}))?;
+    add_password_secrets(&release)?;
     release.add_secret(TLS_SECRET_NAME, &tls_data)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
     Ok((release, authority))
+}
+
+/// Creates the Secrets of the administrator and of the ACL user `orders`.
+pub(super) fn add_password_secrets(release: &Release) -> Result<()> {
+    let [admin_name, admin_password] = ADMIN_CREDENTIALS;
+    release.add_secret("rocketmq-admin", &json!({"username": admin_name, "password": admin_password}))?;
+    release.add_secret("orders-account", &json!({"password": ORDERS_PASSWORD}))
 }
 
 /// Installs examples/accounts.yaml, and checks that valid clients succeed and invalid ones are rejected.
@@ -171,7 +176,7 @@ fn run_clients(
 }
 
 /// Checks that the master rejects the harness's own unauthenticated request.
-fn check_anonymous_rejected(release: &Release) -> Result<()> {
+pub(super) fn check_anonymous_rejected(release: &Release) -> Result<()> {
     let (master_address, _) = faults::await_master(release, BROKER_GROUP)?;
     match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&master_address)) {
         Ok(_) => bail!("{master_address} answers who has no account"),
@@ -187,11 +192,9 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
     for (component, port, should_connect) in
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
     {
-        let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        let ip = pod.snapshot().address.context("a Pod without an address")?;
-        let address = SocketAddr::new(ip.into(), port);
+        let address = release.pod_address(component, port)?;
         let response = unrelated_pod.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
-        ensure!(response.is_ok() == should_connect, "a stranger who dials {port} of {}: {response:?}", pod.name);
+        ensure!(response.is_ok() == should_connect, "a stranger who dials {port} of {component}: {response:?}");
     }
     Ok(())
 }
@@ -215,9 +218,7 @@ fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<(
     let client = release.testbed.network.add_pod("renewal")?;
     let mut addresses = Vec::new();
     for (component, port) in TLS_SERVER_PORTS {
-        let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        let ip = pod.snapshot().address.context("a Pod without an address")?;
-        addresses.push(SocketAddr::new(ip.into(), port));
+        addresses.push(release.pod_address(component, port)?);
     }
     for address in &addresses {
         let response = client

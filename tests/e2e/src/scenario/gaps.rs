@@ -104,7 +104,11 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
     let untuned = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
     await_cluster_ready(&untuned, measured)?;
-    let ratio = throughput::measure_ratio(&tuned, &untuned, measured)?;
+    let ratio = throughput::measure_ratio(
+        &throughput::Producers::start_and_warm_up(&tuned)?,
+        &throughput::Producers::start_and_warm_up(&untuned)?,
+        measured,
+    )?;
     for release in [&untuned, &tuned] {
         log_note(measured, format!("{}:", release.namespace));
         measure_send_gaps(release, &[SIGTERM_FAULT, SIGKILL_FAULT], MAX_UNTUNED_SEND_GAP, measured)?;

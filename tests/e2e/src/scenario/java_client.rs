@@ -29,6 +29,13 @@ pub enum ClientKind {
         /// The ACL user name and password. An empty name disables authentication.
         credentials: [&'static str; 2],
     },
+    /// An in-cluster client with ACL.
+    Authenticated {
+        /// The addresses of the name servers or of a proxy, as `host:port;host:port`.
+        name_servers: String,
+        /// The ACL user name and password.
+        credentials: [&'static str; 2],
+    },
     /// A Pod in the release's namespace, with ACL and TLS.
     Secured {
         /// The ACL user name and password.
@@ -50,6 +57,11 @@ impl ClientKind {
     pub fn with_defaults(release: &Release) -> Self {
         Self::DefaultSettings { name_servers: internal_name_servers(release), credentials: ["", ""] }
     }
+
+    /// Describes an ACL user that connects to the release's name servers and brokers.
+    pub fn direct_user(release: &Release, credentials: [&'static str; 2]) -> Self {
+        Self::Authenticated { name_servers: internal_name_servers(release), credentials }
+    }
 }
 
 /// Starts the Java test client. Also returns the client's network host, or `None` for an external client.
@@ -69,9 +81,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         None => testbed.network.external_client().netns_path(),
     };
     let name_servers = match kind {
-        ClientKind::External { name_servers, .. } | ClientKind::DefaultSettings { name_servers, .. } => {
-            name_servers.clone()
-        }
+        ClientKind::External { name_servers, .. }
+        | ClientKind::DefaultSettings { name_servers, .. }
+        | ClientKind::Authenticated { name_servers, .. } => name_servers.clone(),
         ClientKind::InCluster | ClientKind::Secured { .. } => internal_name_servers(release),
     };
     let config = client_container::ClientConfig {
@@ -87,7 +99,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
     let (route_refresh, credentials) = match kind {
         ClientKind::DefaultSettings { credentials, .. } => (DEFAULT_ROUTE_REFRESH, *credentials),
-        ClientKind::Secured { credentials, .. } => (ROUTE_REFRESH_INTERVAL, *credentials),
+        ClientKind::Secured { credentials, .. } | ClientKind::Authenticated { credentials, .. } => {
+            (ROUTE_REFRESH_INTERVAL, *credentials)
+        }
         _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };
     let name_servers = &name_servers;

@@ -4,6 +4,7 @@
 //! It records measurements, and fails with a named assertion. A new scenario needs one file and one line in [`ALL`].
 
 mod accounts;
+mod acl;
 mod address_unpinned;
 mod alerts;
 mod all_killed;
@@ -57,6 +58,7 @@ mod outside;
 mod partitioned;
 mod placement;
 mod plan;
+mod production;
 mod proxies;
 mod quorum_lost;
 mod replicated;
@@ -200,6 +202,14 @@ pub const ALL: &[&Scenario] = &[
     &host_network::SCENARIO,
     &accounts::SCENARIO,
     &accounts::ACL_CHANGED,
+    &acl::matrix::SCENARIO,
+    &acl::matrix::EACH_VERSION,
+    &acl::clients::SCENARIO,
+    &acl::clients::THROUGHPUT,
+    &acl::rollouts::UPGRADED,
+    &acl::rollouts::ENABLED,
+    &acl::rollouts::VERSION_5_5_1,
+    &production::SCENARIO,
     &credential_rotation::SCENARIO,
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,
@@ -312,7 +322,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 5;
+        let named_tier_count = 6;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

@@ -13,7 +13,7 @@ use crate::release::Release;
 use crate::report::measured::Measurements;
 use crate::testbed::BROKERS_PER_GROUP;
 
-const PRODUCER_COUNT: usize = 8;
+pub const PRODUCER_COUNT: usize = 8;
 const WARM_UP_TIME: Duration = Duration::from_secs(20);
 const ROUND_DURATION: Duration = Duration::from_secs(4);
 const ROUNDS: usize = 21;
@@ -23,19 +23,17 @@ const ROUNDS: usize = 21;
 const MEDIAN_CONFIDENCE_INDEXES: [usize; 2] = [5, 15];
 
 /// Divides the throughput of `tuned` by the throughput of `untuned` in each round, and returns the median ratio.
-pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurements) -> Result<f64> {
-    let tuned_producers = Producers::start_and_warm_up(tuned)?;
-    let untuned_producers = Producers::start_and_warm_up(untuned)?;
+pub fn measure_ratio(tuned: &Producers, untuned: &Producers, measured: &mut Measurements) -> Result<f64> {
     let mut tuned_rates = Vec::new();
     let mut untuned_rates = Vec::new();
     for round in 0..ROUNDS {
         // Alternate which cluster is measured first.
         if round.is_multiple_of(2) {
-            tuned_rates.push(tuned_producers.measure_rate(ROUND_DURATION)?);
-            untuned_rates.push(untuned_producers.measure_rate(ROUND_DURATION)?);
+            tuned_rates.push(tuned.measure_rate(ROUND_DURATION)?);
+            untuned_rates.push(untuned.measure_rate(ROUND_DURATION)?);
         } else {
-            untuned_rates.push(untuned_producers.measure_rate(ROUND_DURATION)?);
-            tuned_rates.push(tuned_producers.measure_rate(ROUND_DURATION)?);
+            untuned_rates.push(untuned.measure_rate(ROUND_DURATION)?);
+            tuned_rates.push(tuned.measure_rate(ROUND_DURATION)?);
         }
     }
     let mut ratios: Vec<f64> =
@@ -58,13 +56,20 @@ pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurem
 }
 
 /// Synchronous producers, one for each topic.
-struct Producers<'a> {
+pub struct Producers<'a> {
     client: Traffic<'a>,
     topics: Vec<String>,
 }
 
 impl<'a> Producers<'a> {
-    fn start_and_warm_up(release: &'a Release) -> Result<Self> {
+    /// Warms up a client on existing topics.
+    pub fn on_topics(client: Traffic<'a>, topics: Vec<String>) -> Result<Self> {
+        let producers = Self { client, topics };
+        producers.measure_rate(WARM_UP_TIME)?;
+        Ok(producers)
+    }
+
+    pub fn start_and_warm_up(release: &'a Release) -> Result<Self> {
         // Wait until all replicas are in sync. A master does not wait for out-of-sync replicas, so the rate would be
         // too high.
         faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;

@@ -25,9 +25,13 @@ pub fn find_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     Ok(matching)
 }
 
-/// Returns all Java files: the program and its tests.
+/// Returns all Java files: the program, its tests, and the end-to-end test of the ACL provider.
 pub fn java_files() -> Result<Vec<PathBuf>> {
-    Ok([find_files(&agent_path("src"), "java")?, find_files(&agent_path("test"), "java")?].concat())
+    let mut files = Vec::new();
+    for directory in ["agent/src", "agent/test", "tests/e2e/acl"] {
+        files.extend(find_files(&process::project_root().join(directory), "java")?);
+    }
+    Ok(files)
 }
 
 /// Returns `path` relative to `root`, with its components joined by `separator` on every operating system.

@@ -30,6 +30,7 @@ usage: cargo xtask TASK
   bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
   bench --growth         checks that `lint`, `import` and `plan` take linear time and memory on repetitive input
   bench --cluster        compares the throughput of a rendered cluster with that of stock RocketMQ
+  bench --acl            compares the throughput of brokers with and without rmq's ACL provider
   agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)
   agent fmt [FILE…]      formats the agent's Java files
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property

@@ -3,7 +3,8 @@
 use super::{Check, LintContext, Rule, Server, Suppression, default_login, name_server_address};
 use crate::analysis::discovery::volume::{self, FileSource, Mount, VolumeSource, absolute, is_literal_path};
 use crate::analysis::discovery::{Config, FileId};
-use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
+use crate::analysis::lint::settings::Completeness;
+use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file, replaces_acl_file};
 use crate::analysis::lint::shared::{BROKER_ROLES, SERVER_ROLES};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
@@ -26,13 +27,11 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports a broker that enables ACL but mounts no ACL file in `conf`. The broker then uses the image's example users.
 fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !reads_acl_file(server) || !server.config.is_complete() {
+    if !reads_acl_file(server) || !matches!(server.config.completeness, Completeness::Complete | Completeness::PerPod) {
         return None;
     }
     let directory = format!("{}/conf", server.rocketmq_home()?);
-    let is_mounted = server.container.mounts.iter().any(|mount| {
-        mount.path == directory || mount.path.strip_prefix(&directory).is_some_and(|file| file.contains("acl"))
-    });
+    let is_mounted = server.container.mounts.iter().any(|mount| replaces_acl_file(&mount.path, &directory));
     let may_set_acl_path = server.environment.mentions(&["acl"]);
     let has_unknown_mounts = || context.inventory.files_in(server.component).is_none();
     if is_mounted || may_set_acl_path || has_unknown_mounts() {

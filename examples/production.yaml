@@ -1,0 +1,50 @@
+# A production cluster: ACL, verified TLS, a list of allowed clients, three zones, sized volumes and alerts.
+# It needs three Secrets (see docs/security.md), nodes in three zones, and the Prometheus Operator.
+mode: controller
+version: 5.5.0
+zones: 3
+
+# rmq checks that the volumes hold this load for the whole retention period (72 hours).
+traffic: {perSecond: 200, size: 1Ki}
+broker:
+  persistence:
+    size: 100Gi
+
+proxy:
+  enabled: true
+
+topics:
+- name: orders
+
+acl:
+  enabled: true
+  adminSecret: rocketmq-admin
+  users:
+  - name: orders
+    secret: orders-account
+    rules:
+    - topic: orders
+    - group: orders-readers
+      allow: sub
+
+tls:
+  enabled: true
+  # With cert-manager, set `issuer` instead.
+  secret: rocketmq-tls
+  verify: true
+
+networkPolicy:
+  enabled: true
+  clients:
+  # Name servers have no authentication, so give direct access only to applications that you trust.
+  - namespace: shop
+  - namespace: partners
+    proxiesOnly: true
+
+metrics:
+  podMonitor:
+    enabled: true
+    labels: {release: kube-prometheus-stack}
+  alerts:
+    enabled: true
+    labels: {release: kube-prometheus-stack}

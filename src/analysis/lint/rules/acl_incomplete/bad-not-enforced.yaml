@@ -1,0 +1,4 @@
+acl:
+  enabled: true  # RMQ712
+  adminSecret: rocketmq-admin
+  enforce: false

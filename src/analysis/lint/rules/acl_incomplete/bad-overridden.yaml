@@ -1,0 +1,6 @@
+acl:
+  enabled: true
+  adminSecret: rocketmq-admin
+broker:
+  config:
+    authorizationEnabled: false  # RMQ712

@@ -1,0 +1,4 @@
+version: 4.9.7
+broker:
+  config:
+    aclEnable: true  # RMQ707

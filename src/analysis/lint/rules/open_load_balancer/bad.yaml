@@ -1,0 +1,3 @@
+external:
+  type: loadBalancer  # RMQ710
+  domain: mq.example.com

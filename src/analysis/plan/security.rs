@@ -1,0 +1,136 @@
+//! Assesses changes to the ACL provider, to certificate verification and to the client list, in `rmq`'s manifests.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::comparison::{ObjectPair, ObjectVersion};
+use super::diff::Change;
+use super::json::Lookup;
+use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
+use super::{Effect, Severity, agent};
+use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
+use crate::cluster::naming::{ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, CA_DIR, CA_VARIABLE, CA_VOLUME};
+use crate::diagnostic::msg;
+
+/// Assesses a changed field in the Pod spec of a server; `None` if it concerns neither the provider nor the CA.
+pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    if !pair.is_rendered_by_rmq() {
+        return None;
+    }
+    let is_verification_switched = verifies_certificates(&pair.old) != verifies_certificates(&pair.new);
+    match path {
+        ["volumes", name] if name.starts_with(ACL_PROVIDER_VOLUME) => match change.new.text("configMap.name") {
+            Some(config_map) => agent::assess_volume(pair, config_map),
+            None => Some(reported_elsewhere_if(!names_provider(&pair.new))),
+        },
+        ["volumes", name, "configMap", "name"] if name.starts_with(ACL_PROVIDER_VOLUME) => {
+            agent::assess_volume(pair, change.new.as_str()?)
+        }
+        ["containers", _, "volumeMounts", file] if file.ends_with(ACL_PROVIDER_JAR) => {
+            Some(reported_elsewhere_if(names_provider(&pair.new) == mounts_provider(&pair.new)))
+        }
+        ["volumes", CA_VOLUME] if is_verification_switched => Some(if change.is_addition() {
+            unknown(msg!("new Pods work only if `ca.crt` in the TLS Secret verifies the servers' certificate"))
+        } else {
+            harmful(Severity::Behind, msg!("The components no longer verify each other's certificates"))
+        }),
+        ["containers", _, "volumeMounts", CA_DIR]
+        | ["containers", _, "env", CA_VARIABLE | "TLS"]
+        | ["containers", _, "args", "-Dtls.client.authServer" | "-Dtls.client.trustCertPath"]
+            if is_verification_switched =>
+        {
+            Some(Verdict::Covered)
+        }
+        _ => None,
+    }
+}
+
+fn verifies_certificates(workload: &ObjectVersion<'_>) -> bool {
+    workload.value.pod_spec().items("volumes").iter().any(|volume| volume.at("name") == CA_VOLUME)
+}
+
+/// Returns true if the workload's config selects `rmq`'s ACL provider.
+fn names_provider(workload: &ObjectVersion<'_>) -> bool {
+    let mut files = workload.components().filter_map(|component| component.config_files_or_templates().first());
+    files.any(|file| workload.side.inventory.setting(*file, PROVIDER_KEY).as_deref() == Some(PROVIDER_CLASS))
+}
+
+/// Returns true if the provider's jar is in the `lib` directory of the workload's RocketMQ.
+fn mounts_provider(workload: &ObjectVersion<'_>) -> bool {
+    workload.value.pod_spec().items("containers").iter().any(|container| {
+        let home = container.items("env").iter().find(|variable| variable.at("name") == "ROCKETMQ_HOME");
+        let path = format!("{}/lib/{ACL_PROVIDER_JAR}", home.and_then(|home| home.text("value")).unwrap_or_default());
+        container.items("volumeMounts").iter().any(|mount| *mount.at("mountPath") == path)
+    })
+}
+
+impl ObjectPair<'_> {
+    /// Returns true if the change enables or disables ACL. With `acl.enforce: false`, only the credentials change.
+    pub(super) fn is_acl_switched(&self) -> bool {
+        let [old, new] = [&self.old, &self.new].map(|workload| workload.object.json.contains("\"admin/password\""));
+        self.comparison.changed_acl_requirement().is_some() || (self.is_rendered_by_rmq() && old != new)
+    }
+}
+
+/// Assesses a changed `authorizationProvider`. `new_class` is `None` for RocketMQ's own provider.
+pub(super) fn assess_provider(pair: &ObjectPair<'_>, new_class: Option<&str>) -> Verdict {
+    if new_class == Some(PROVIDER_CLASS) && mounts_provider(&pair.new) {
+        let message = msg!("ACL denies requests that it did not check before: some clients need additional rules");
+        let help = msg!("Afterwards, rotate the administrator's password");
+        return Effect::new(Severity::Clients, message).help(help).with_guide("upgrade.md").into();
+    }
+    if new_class.is_some_and(|class| !class.is_empty()) || !names_provider(&pair.old) {
+        return NOT_ASSESSED;
+    }
+    let message = msg!("The ACL provider is removed: ACL users gain access that their rules do not grant");
+    Effect::new(Severity::Stop, message).help(msg!("Run `rmq explain {}` for the fix", "RMQ712")).into()
+}
+
+/// The entry of [`allowed_sources`] for a rule without peers.
+const ANY_SOURCE: &str = "*";
+
+/// Assesses a changed NetworkPolicy by the sources that it admits; `None` if more than its sources changes.
+pub(super) fn assess_client_list(pair: &ObjectPair<'_>) -> Option<Verdict> {
+    let [old, new] = [&pair.old, &pair.new].map(|policy| policy.value.at("spec"));
+    let has_same_scope = ["podSelector", "policyTypes", "egress"].iter().all(|field| old.at(field) == new.at(field));
+    if !pair.is_rendered_by_rmq() || !has_same_scope {
+        return None;
+    }
+    let (old_rules, new_rules) = (old.items("ingress"), new.items("ingress"));
+    if pair.new.component_label() == Some("console") && old_rules.is_empty() != new_rules.is_empty() {
+        return Some(if new_rules.is_empty() {
+            harmful(Severity::Small, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
+        } else {
+            harmful(Severity::Behind, msg!("Other Pods can then connect to RocketMQ Dashboard"))
+        });
+    }
+    if !old_rules.iter().map(|rule| rule.at("ports")).eq(new_rules.iter().map(|rule| rule.at("ports"))) {
+        return None;
+    }
+    let (mut is_narrowed, mut is_widened) = (false, false);
+    for (old_rule, new_rule) in old_rules.iter().zip(new_rules) {
+        let (before, after) = (allowed_sources(old_rule), allowed_sources(new_rule));
+        if after.contains(ANY_SOURCE) && !before.contains(ANY_SOURCE) {
+            return Some(harmful(Severity::Stop, msg!("The client list is removed: every source can connect")));
+        }
+        is_narrowed |= !before.is_subset(&after);
+        is_widened |= !after.is_subset(&before);
+    }
+    Some(if is_narrowed {
+        harmful(Severity::Stop, msg!("Clients that the new client list does not cover can no longer connect"))
+    } else if is_widened {
+        harmful(Severity::Small, msg!("The client list admits additional sources"))
+    } else {
+        Verdict::Harmless("the order does not matter")
+    })
+}
+
+fn allowed_sources(rule: &Value) -> BTreeSet<String> {
+    let mut sources = BTreeSet::new();
+    sources.extend(rule.items("from").iter().map(Value::to_string));
+    if sources.is_empty() {
+        sources.insert(ANY_SOURCE.to_owned());
+    }
+    sources
+}

@@ -1,0 +1,38 @@
+//! Who may connect, and which servers load the ACL provider (`agent/src/dev/rmq/acl`).
+
+use super::{Cluster, ConfigEntry, Fact, Role};
+use crate::values::AllowedClient;
+
+/// The config key that selects the class which decides what permissions a request needs.
+pub(crate) const PROVIDER_KEY: &str = "authorizationProvider";
+
+/// The class of `rmq`'s ACL provider.
+pub(crate) const PROVIDER_CLASS: &str = "dev.rmq.acl.DenyByDefaultProvider";
+
+impl Cluster {
+    /// Returns `networkPolicy.clients`; `None` if every source may connect.
+    pub(crate) fn allowed_clients(&self) -> Option<&Fact<Vec<AllowedClient>>> {
+        self.name_servers.process.workload.clients.as_ref()
+    }
+
+    pub(crate) fn enforces_acl(&self) -> bool {
+        self.acl.as_ref().is_some_and(|acl| acl.enforce)
+    }
+
+    /// Returns the user's `authorizationProvider`, unless it names `rmq`'s class.
+    pub(crate) fn custom_acl_provider(&self) -> Option<&ConfigEntry> {
+        self.brokers.config_entry(PROVIDER_KEY).filter(|entry| *entry.value != PROVIDER_CLASS)
+    }
+
+    /// Returns true if the servers of a role load `rmq`'s ACL provider. On a version that denies by default, users can
+    /// request the provider by its class name.
+    pub(crate) fn loads_acl_provider(&self, role: Role) -> bool {
+        let is_requested = self.brokers.config_entry(PROVIDER_KEY).is_some_and(|entry| *entry.value == PROVIDER_CLASS);
+        let is_needed = self.acl.is_some() && self.version.allows_unchecked_requests();
+        match role {
+            Role::Broker => is_requested || (is_needed && self.custom_acl_provider().is_none()),
+            Role::Proxy => self.proxies.is_some() && (is_requested || is_needed),
+            _ => false,
+        }
+    }
+}

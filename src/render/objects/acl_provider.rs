@@ -1,0 +1,46 @@
+//! The ConfigMap with the ACL provider (`agent/src/dev/rmq/acl`), and how brokers and proxies mount it.
+
+use std::sync::LazyLock;
+
+use minijinja::context;
+
+use super::{ObjectRenderer, agent, object, pod};
+use crate::cluster::naming::{self, ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME};
+use crate::cluster::{Cluster, Role};
+use crate::diagnostic::Diagnostics;
+use crate::k8s::digest;
+use crate::render::subtree::mapping;
+use crate::yaml;
+
+pub(in crate::render) const TEMPLATE: &str = "acl-provider.yaml.j2";
+
+const JAR: &[u8] = include_bytes!("../../../agent/rmq-acl.jar");
+
+static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
+
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+    if !Role::ALL.iter().any(|role| cluster.loads_acl_provider(*role)) {
+        return Ok(());
+    }
+    let meta = agent::jar_metadata(cluster, config_map_name(cluster), &JAR_SHA256);
+    renderer.emit(object(TEMPLATE, meta, context! { jar => yaml::to_base64(JAR) }))
+}
+
+fn config_map_name(cluster: &Cluster) -> String {
+    naming::acl_provider_config_map(&cluster.release.name, &JAR_SHA256)
+}
+
+pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
+    cluster.loads_acl_provider(role).then(|| {
+        let source = mapping([("name", config_map_name(cluster).into())]);
+        mapping([("name", cluster.unused_volume_name(role, ACL_PROVIDER_VOLUME).into()), ("configMap", source)])
+    })
+}
+
+/// Mounts the jar beside RocketMQ's own jars. It is then on the class path even if a patch replaces the command line.
+pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
+    cluster.loads_acl_provider(role).then(|| {
+        let path = format!("{}/lib/{ACL_PROVIDER_JAR}", cluster.image.home);
+        pod::file_mount(&cluster.unused_volume_name(role, ACL_PROVIDER_VOLUME), path, ACL_PROVIDER_JAR)
+    })
+}

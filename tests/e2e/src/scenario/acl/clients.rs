@@ -1,0 +1,93 @@
+//! Runs every kind of client against servers with the ACL provider, with only the documented rules.
+
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+
+use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, install};
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::scenario::accounts::{ORDERS_PASSWORD, TOPIC};
+use crate::scenario::clients::{Location, SampleClientRun};
+use crate::scenario::harness::{Harness, check_smoke_test};
+use crate::scenario::throughput::{self, PRODUCER_COUNT, Producers};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
+use crate::tools::Tool;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "acl-clients",
+    description: "with ACL on 5.5.0 and 5.5.1, every sample client and every kind of message works, directly and \
+            through a proxy",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::Clients],
+    run,
+};
+
+pub const THROUGHPUT: Scenario = Scenario {
+    name: "acl-throughput",
+    description: "the throughput of a broker with rmq's ACL provider, beside one with RocketMQ's",
+    tier: RunTier::Named,
+    tools: &[ROCKETMQ_5],
+    run: compare_throughput,
+};
+
+/// The kinds of tests/e2e/java/Mixture.java. Proxies do not support the last one.
+const KINDS: [&str; 7] = ["ordered", "delayed", "timer", "transactional", "retried", "lite-pull", "request"];
+const MIXTURE_USER: [&str; 2] = ["mixture", ORDERS_PASSWORD];
+const MIN_THROUGHPUT_RATIO: f64 = 0.97;
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    for settings in ["version=5.5.0", PROVIDER_ON_5_5_1] {
+        let release = install(harness, "mq", settings, measured)?;
+        check_smoke_test(&release)?;
+        let name_servers = release.pod_address("proxy", PROXY_PORT)?.to_string();
+        let through_proxy = ClientKind::Authenticated { name_servers, credentials: MIXTURE_USER };
+        check_kinds(&release, &through_proxy, &KINDS[..6], measured)?;
+        check_kinds(&release, &ClientKind::direct_user(&release, MIXTURE_USER), &KINDS, measured)?;
+        let samples = SampleClientRun {
+            release: &release,
+            example: "acl",
+            hosts: String::new(),
+            run_name: "acl",
+            credentials: Some(("orders", ORDERS_PASSWORD)),
+            authority: None,
+        };
+        for language in ["java", "spring", "go", "java-grpc", "go-grpc", "python", "node"] {
+            Assertion::InClusterSends.label_error(samples.expect_success(language, Location::OtherNamespace, TOPIC))?;
+        }
+        harness.delete_release(&release)?;
+    }
+    Ok(())
+}
+
+fn check_kinds(release: &Release, client: &ClientKind, kinds: &[&str], measured: &mut Measurements) -> Result<()> {
+    let traffic = Traffic::connect_to_topic(release, kinds[0], client)?;
+    traffic.driver().start_mixed_workload(kinds)?;
+    std::thread::sleep(Duration::from_secs(15));
+    for (kind, stats) in traffic.driver().stop_mixed_workload(Duration::from_secs(90))?.kinds {
+        ensure!(stats.acknowledged >= 20, "too few messages were sent; {kind}: {stats}");
+        Assertion::NothingLost.check(stats.lost == 0, || format!("{kind}: {stats}"))?;
+        measured.notes.push(format!("{kind}: {stats}"));
+    }
+    Ok(())
+}
+
+fn compare_throughput(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let topics: Vec<String> = KINDS.into_iter().chain([TOPIC]).take(PRODUCER_COUNT).map(str::to_owned).collect();
+    let common = "external.type=none,proxy.enabled=false,acl.users[3].rules[0].topic=orders";
+    let with_provider = install(harness, "rmq", common, measured)?;
+    let stock = install(harness, "stock", &format!("{common},{STOCK_BROKER}"), measured)?;
+    let mut producers = Vec::new();
+    for release in [&with_provider, &stock] {
+        let client = Traffic::connect_to_topic(release, TOPIC, &ClientKind::direct_user(release, MIXTURE_USER))?;
+        producers.push(Producers::on_topics(client, topics.clone())?);
+    }
+    let ratio = throughput::measure_ratio(&producers[0], &producers[1], measured)?;
+    harness.delete_release(&with_provider)?;
+    harness.delete_release(&stock)?;
+    Assertion::Rate.check(ratio >= MIN_THROUGHPUT_RATIO, || {
+        format!("throughput is {ratio:.2} of that without the provider; the budget is {MIN_THROUGHPUT_RATIO}")
+    })
+}

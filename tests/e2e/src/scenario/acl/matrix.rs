@@ -1,0 +1,151 @@
+//! Sends every request to a broker and a proxy as each kind of user, and compares the verdicts.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context, Result, ensure};
+
+use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, install};
+use crate::kubelet::client_container::{self, ClientConfig};
+use crate::process::capture_stdout;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::scenario::accounts::{ADMIN_CREDENTIALS, ORDERS_PASSWORD};
+use crate::scenario::harness::Harness;
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
+use crate::tools::Tool;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "acl-matrix",
+    description: "every request to a 5.5.0 broker and proxy, as each kind of user: only client requests pass; without \
+            the ACL provider, the same check fails",
+    tier: RunTier::Always,
+    tools: &[ROCKETMQ_5],
+    run: check_default_version,
+};
+
+pub const EACH_VERSION: Scenario = Scenario {
+    name: "acl-versions",
+    description: "`acl-matrix` on 5.3.0 to 5.5.1, compared with stock 5.5.1",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::RocketMq("5.3.0"), Tool::RocketMq("5.3.3"), Tool::RocketMq("5.4.0")],
+    run: check_each_version,
+};
+
+/// The verdicts of tests/e2e/acl/RequestMatrix.java. Each entry is `SERVER USER TARGET REQUEST`.
+#[derive(Default)]
+struct Verdicts {
+    /// The requests of users other than the administrator that passed ACL.
+    allowed: BTreeSet<String>,
+    denied: BTreeSet<String>,
+    /// The allowed requests whose response contains a password.
+    leaks: BTreeSet<String>,
+}
+
+/// Returns the requests that users other than the administrator may make.
+fn expected() -> BTreeSet<String> {
+    let mut requests = BTreeSet::new();
+    for line in include_str!("../../../acl/allowed.txt").lines().filter(|line| !line.starts_with('#')) {
+        // Each of the four columns is a comma-separated list of alternatives.
+        let mut prefixes = vec![String::new()];
+        for column in line.split_whitespace() {
+            let earlier = std::mem::take(&mut prefixes);
+            for word in column.split(',') {
+                prefixes.extend(earlier.iter().map(|prefix| format!("{prefix} {word}").trim_start().to_owned()));
+            }
+        }
+        requests.extend(prefixes.into_iter().filter(|request| !request.is_empty()));
+    }
+    requests
+}
+
+impl Verdicts {
+    fn check_nothing_else_allowed(&self) -> Result<()> {
+        ensure!(self.leaks.is_empty(), "responses contain a password: {:?}", self.leaks);
+        let unexpected = &self.allowed - &expected();
+        ensure!(unexpected.is_empty(), "requests are allowed: {unexpected:#?}");
+        Ok(())
+    }
+}
+
+fn check_default_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let verdicts = collect(harness, "version=5.5.0", measured)?;
+    Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed())?;
+    let mut missing = &expected() - &verdicts.allowed;
+    missing.extend(verdicts.denied.into_iter().filter(|request| request.contains(" admin ")));
+    Assertion::Accounts.check(missing.is_empty(), || format!("requests are not allowed: {missing:#?}"))?;
+    let stock = collect(harness, STOCK_BROKER, measured)?;
+    let is_detected = stock.check_nothing_else_allowed().is_err() && stock.leaks.contains("broker no-rules OWN 26");
+    ensure!(is_detected, "the matrix does not detect a broker without the provider");
+    Ok(())
+}
+
+fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let reference = collect(harness, "version=5.5.1", measured)?;
+    ensure!(reference.leaks.is_empty(), "stock 5.5.1 returns a password: {:?}", reference.leaks);
+    let mut stricter = &expected() & &reference.denied;
+    // A stock proxy denies offset queries even to the administrator, but consumers need them.
+    stricter.retain(|request| {
+        !(request.starts_with("proxy") && [" 29", " 30", " 31"].iter().any(|code| request.ends_with(code)))
+    });
+    Assertion::Accounts.check(stricter.is_empty(), || format!("only stock 5.5.1 denies: {stricter:#?}"))?;
+    for request in
+        ["broker no-rules NOTHING 33", "broker with-rules OTHER_TOPIC 36", "grpc no-rules AS_ADMIN SendMessage"]
+    {
+        ensure!(reference.allowed.contains(request), "RMQ712 is wrong: stock 5.5.1 does not allow {request}");
+    }
+    // The proxy of 5.3.0 is not published as a jar.
+    for settings in ["version=5.3.0,proxy.enabled=false", "version=5.3.3", "version=5.4.0", PROVIDER_ON_5_5_1] {
+        let verdicts = collect(harness, settings, measured)?;
+        Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed().context(settings))?;
+        let mut denied = &expected() & &verdicts.denied;
+        denied.retain(|request| request.contains("with-rules OWN"));
+        Assertion::Accounts.check(denied.is_empty(), || format!("{settings} denies clients: {denied:#?}"))?;
+    }
+    Ok(())
+}
+
+/// Runs the matrix on a new cluster, which it leaves unusable and therefore deletes.
+fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -> Result<Verdicts> {
+    let release = install(harness, "acl", settings, measured)?;
+    let testbed = &release.testbed;
+    let host = testbed.network.add_pod("matrix")?;
+    let jars = testbed.tools.rocketmq.get("5.5.0").context("no jars of RocketMQ 5.5.0")?;
+    let sources = testbed.tools.project.join("tests/e2e/acl");
+    let config = ClientConfig {
+        netns_path: host.netns_path().into(),
+        hosts: String::new(),
+        resolv_conf: None,
+        mounts: vec![jars.clone(), sources.clone()],
+        variables: Vec::new(),
+    };
+    let mut java = client_container::java_command(&testbed.tools, &testbed.scratch, "matrix", &config)?;
+    java.args(["-XX:TieredStopAtLevel=1", "-Duser.home=/tmp", "-cp"]).arg(jars.join("*"));
+    java.arg(sources.join("RequestMatrix.java")).args([ADMIN_CREDENTIALS[1], ORDERS_PASSWORD]);
+    java.arg(release.pod_address("broker", 30011)?.to_string());
+    if !release.pods("proxy").is_empty() {
+        for port in [PROXY_PORT, 8081] {
+            java.arg(release.pod_address("proxy", port)?.to_string());
+        }
+    }
+    let mut verdicts = Verdicts::default();
+    let output = String::from_utf8(capture_stdout(&mut java)?)?;
+    std::fs::write(format!("/tmp/w/matrix-{}.txt", settings.len().to_string() + &settings[..13]), &output)?; // DEBUG
+    for (request, verdict) in output.lines().filter_map(|line| line.rsplit_once(' ')) {
+        if verdict == "denied" {
+            verdicts.denied.insert(request.to_owned());
+        } else if matches!(verdict, "allowed" | "password") && !request.contains(" admin ") {
+            verdicts.allowed.insert(request.to_owned());
+            verdicts.leaks.extend((verdict == "password").then(|| request.to_owned()));
+        }
+    }
+    let Verdicts { allowed, denied, leaks } = &verdicts;
+    ensure!(denied.len() > 1000, "the matrix is incomplete:\n{output}");
+    measured.notes.push(format!(
+        "{settings}: {} allowed, {} denied, {} with a password",
+        allowed.len(),
+        denied.len(),
+        leaks.len()
+    ));
+    harness.delete_release(&release)?;
+    Ok(verdicts)
+}

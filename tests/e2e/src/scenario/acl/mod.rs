@@ -1,0 +1,40 @@
+//! Tests the ACL provider: which requests it denies, which clients keep working, and how it is rolled out.
+
+pub mod clients;
+pub mod matrix;
+pub mod rollouts;
+
+use anyhow::Result;
+
+use super::accounts::add_password_secrets;
+use super::harness::{BROKER_GROUP, Harness, await_groups};
+use super::{faults, topics};
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::tools::Tool;
+
+const ROCKETMQ_5_5_1: Tool = Tool::RocketMq("5.5.1");
+
+/// Selects RocketMQ 5.5.1 with `rmq`'s provider.
+const PROVIDER_ON_5_5_1: &str = "version=5.5.1,broker.config.authorizationProvider=dev.rmq.acl.DenyByDefaultProvider";
+
+/// Selects RocketMQ's own provider for the broker. There is no proxy, because it would keep `rmq`'s.
+const STOCK_BROKER: &str = "proxy.enabled=false,broker.config.authorizationProvider=\
+                            org.apache.rocketmq.auth.authorization.provider.DefaultAuthorizationProvider";
+
+/// The proxy's remoting port in tests/e2e/values/acl.yaml.
+const PROXY_PORT: u16 = 30080;
+
+/// Installs tests/e2e/values/acl.yaml with a `--set` argument, and waits for its servers and topics.
+fn install(harness: &mut Harness, namespace: &str, settings: &str, measured: &mut Measurements) -> Result<Release> {
+    harness.delete_shared_cluster()?;
+    let arguments = ["-f", "tests/e2e/values/acl.yaml", "--set", settings];
+    let release = Release::prepare(&harness.testbed, namespace, &arguments, |_| Ok(()))?;
+    add_password_secrets(&release)?;
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
+    await_groups(&release, &[BROKER_GROUP], 1, measured)?;
+    topics::await_topics_created(&release)?;
+    Assertion::Rollout.label_error(faults::await_all_rollouts(&release))?;
+    Ok(release)
+}

@@ -1,0 +1,94 @@
+//! Rolling updates of a cluster with ACL, under load.
+
+use anyhow::Result;
+
+use super::ROCKETMQ_5_5_1;
+use crate::helm::parse_objects;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::scenario::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, check_anonymous_rejected};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, status, topics};
+use crate::testbed::BROKERS_PER_GROUP;
+
+pub const UPGRADED: Scenario = Scenario {
+    name: "upgraded-acl",
+    description: "an ACL cluster from the last rmq without the ACL provider is upgraded under load; no message is lost",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| {
+        let release = prepare(harness)?;
+        let old = std::fs::read_to_string(harness.testbed.tools.project.join("tests/e2e/released/acl.yaml"))?;
+        let old = Release::from_objects(&harness.testbed, NAMESPACE, parse_objects(&harness.testbed, NAMESPACE, &old)?);
+        Assertion::ApiServer.label_error(old.apply(&old.objects))?;
+        roll_out(&old, &release, &["version=5.5.0"], measured)?;
+        harness.delete_release(&release)
+    },
+};
+
+pub const ENABLED: Scenario = Scenario {
+    name: "acl-enabled",
+    description: "ACL is enabled on a running cluster in the steps of docs/security.md; no message is lost",
+    run: |harness, measured| {
+        let release = prepare(harness)?;
+        let old = release.upgrade(&["--set", "acl.enabled=false"])?;
+        roll_out(&old, &release, &["acl.enforce=false", "acl.enforce=true"], measured)?;
+        harness.delete_release(&release)
+    },
+    ..UPGRADED
+};
+
+pub const VERSION_5_5_1: Scenario = Scenario {
+    name: "version-5-5-1",
+    description: "a cluster with ACL and a proxy is upgraded from RocketMQ 5.5.0 to stock 5.5.1 under load, and then \
+            fails over",
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1],
+    run: |harness, measured| {
+        let release = prepare(harness)?;
+        roll_out(&release.upgrade(&[])?, &release, &["version=5.5.1"], measured)?;
+        harness.delete_release(&release)
+    },
+    ..UPGRADED
+};
+
+const NAMESPACE: &str = "upgraded";
+const USER: [&str; 2] = ["orders", ORDERS_PASSWORD];
+
+fn prepare(harness: &mut Harness) -> Result<Release> {
+    harness.delete_shared_cluster()?;
+    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml"];
+    let release = Release::prepare(&harness.testbed, NAMESPACE, &arguments, |_| Ok(()))?;
+    add_password_secrets(&release)?;
+    Ok(release)
+}
+
+/// Applies `release` over the running `old` with each `--set` argument in turn, then kills the master.
+fn roll_out(old: &Release, release: &Release, steps: &[&str], measured: &mut Measurements) -> Result<()> {
+    await_cluster_ready(old, measured)?;
+    topics::await_topics_created(old)?;
+    Assertion::Rollout.label_error(faults::await_all_rollouts(old))?;
+    let mut traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::direct_user(release, USER))?;
+    traffic.await_first_message()?;
+    traffic = traffic.start_workload()?;
+    for step in steps {
+        traffic.await_acknowledgements()?;
+        traffic.record_fault(step)?;
+        let applied = Assertion::ApiServer.label_error(release.upgrade(&["--set", step]))?;
+        Assertion::Rollout.label_error(faults::await_all_rollouts(&applied))?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        topics::await_topics_created(&applied)?;
+    }
+    Assertion::Accounts.label_error(check_anonymous_rejected(release))?;
+    traffic.record_fault("kill -9 of the master")?;
+    faults::kill_master(release, BROKER_GROUP)?.allow_restart();
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    status::expect_healthy(release, measured)?;
+    traffic.verify(measured)?;
+    let proxy = ClientKind::Authenticated { name_servers: "rocketmq-proxy:8080".to_owned(), credentials: USER };
+    let through_proxy = Traffic::connect_to_topic(release, "payments", &proxy)?;
+    through_proxy.await_first_message()?;
+    through_proxy.await_consumed(1)
+}

@@ -1,0 +1,5 @@
+proxy: {enabled: true}
+networkPolicy:
+  enabled: true
+  clients:
+  - podLabels: {app: checkout}
