@@ -34,6 +34,12 @@ impl Console {
     pub fn has_sessions(&self) -> bool {
         self.login != Login::Nobody && *self.replicas > 1
     }
+
+    /// Returns true if the image has the tag 2.1.0. That release's page sends its API requests to `localhost:8082`.
+    pub(crate) fn calls_localhost(&self) -> bool {
+        let image = &self.process.origin;
+        image.ends_with(":2.1.0") || image.contains(":2.1.0@")
+    }
 }
 
 /// How RocketMQ Dashboard authenticates users.

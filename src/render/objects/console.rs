@@ -5,6 +5,7 @@ use minijinja::context;
 use super::metadata::{Metadata, selector, string_map_subtree};
 use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
+use super::spring_boot::{self, ConfigFiles};
 use super::{Object, ObjectRenderer, network, object, workload_object};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -19,6 +20,21 @@ const COMPONENT: Component = Component::Part(Role::Console);
 const DATA_PATH: &str = "/tmp/rocketmq-console/data";
 const USERS_FILE: &str = "users.properties";
 
+/// The names and contents of the files in `DATA_PATH` that reserve the Dashboard for ACL super users.
+const ACL_LOGIN_FILES: [(&str, &str); 2] = [
+    // The Dashboard reads messages and much of the metadata as the administrator, regardless of who is logged in.
+    ("role-permission.yml", "rolePerms:\n  Normal: []\n"),
+    // Images before 2.1.0 have no ACL login. Without this file, they accept their publicly known default users.
+    (USERS_FILE, "# Only ACL users can log in.\n"),
+];
+
+/// With the ACL login, the task that collects topic statistics has no credentials. This JVM option suppresses the
+/// warning that the task logs every minute for each topic and consumer group.
+const QUIET_TOPIC_STATISTICS: &str = "-Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR";
+
+/// The directory of the config volume whose files the Dashboard serves instead of its own, without a login.
+const PUBLIC_DIR: &str = "public";
+
 /// The Ingress annotation that enables sticky sessions in ingress-nginx. Other Ingress controllers ignore it.
 ///
 /// The Service's session affinity is not enough, because Ingress controllers route directly to Pods.
@@ -32,7 +48,33 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     if let Some(spec) = &console.ingress {
         renderer.emit(ingress(cluster, console, spec))?;
     }
-    renderer.emit(deployment(cluster, console))
+    let files = config_files(cluster, console, renderer)?;
+    let deployment = deployment(cluster, console, &files);
+    renderer.emit(files.into_config_map(cluster)?)?;
+    renderer.emit(deployment)
+}
+
+fn config_files<'a>(
+    cluster: &Cluster,
+    console: &'a Console,
+    renderer: &mut ObjectRenderer,
+) -> Result<ConfigFiles<'a>, Diagnostics> {
+    let mut files = ConfigFiles::new(&console.process, &naming::console(&cluster.release.name), renderer)?;
+    if console.login == Login::Accounts {
+        for (name, text) in ACL_LOGIN_FILES {
+            files.add(name, text.to_owned());
+        }
+    }
+    if replaces_index_page(console) {
+        let page = renderer.templates.render("console-index.html.j2", context! {})?;
+        files.add(&format!("{PUBLIC_DIR}/index.html"), page);
+    }
+    Ok(files)
+}
+
+/// Returns true if the image's `index.html` works only with port forwarding, but the Dashboard is exposed.
+fn replaces_index_page(console: &Console) -> bool {
+    console.is_outside() && console.calls_localhost()
 }
 
 fn service(cluster: &Cluster, console: &Console) -> Object {
@@ -68,17 +110,30 @@ fn sticky_session_annotation(console: &Console, (name, value): (&str, &str)) -> 
     (console.ingress.is_some() && console.has_sessions()).then(|| (name.to_owned(), value.to_owned()))
 }
 
-fn deployment(cluster: &Cluster, console: &Console) -> Object {
-    let settings = PodSettings { anti_affinity: AntiAffinity::Preferred, ..PodSettings::new(&console.process) };
+fn deployment(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> Object {
+    let settings = PodSettings {
+        anti_affinity: AntiAffinity::Preferred,
+        annotations: files.checksum_annotation(),
+        ..PodSettings::new(&console.process)
+    };
     let users_secret = if let Login::Users(secret) = &console.login { Some(secret) } else { None };
     let users_mount = users_secret.map(|_| file_mount("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE));
+    let mut config_mounts = vec![files.mount()];
+    if console.login == Login::Accounts {
+        for (name, _) in ACL_LOGIN_FILES {
+            config_mounts.extend(files.file_mount(DATA_PATH, name));
+        }
+    }
     let extra_context = context! {
         replicas => *console.replicas,
+        config_mounts => subtree(sequence(config_mounts)),
+        config_volume => subtree(sequence([files.volume()])),
         users_mount => subtree(sequence(users_mount)),
         users_volume => subtree(sequence(users_secret.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
-    workload_object("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra_context)
+    let container = container(cluster, console, files);
+    workload_object("console-deployment.yaml.j2", cluster, name, settings, container, extra_context)
 }
 
 fn users_volume(secret: &str) -> yaml::Value {
@@ -93,11 +148,15 @@ fn users_volume(secret: &str) -> yaml::Value {
 ///
 /// The Actuator endpoints stay disabled. In version 2.1.0, they serve a heap dump to anyone who knows a default
 /// password, and the dump contains the administrator's password.
-fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
+fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> ContainerSettings {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
     let is_login_required = console.login != Login::Nobody;
+    let mut jvm_options = spring_boot::jvm_options(cluster, files);
+    if console.login == Login::Accounts {
+        jvm_options = format!("{jvm_options} {QUIET_TOPIC_STATISTICS}");
+    }
     let mut env = Env::default()
-        .set("JAVA_TOOL_OPTIONS", &format!("-Duser.home=/tmp -Duser.timezone={}", cluster.timezone))
+        .set("JAVA_TOOL_OPTIONS", &jvm_options)
         .set("SERVER_PORT", &console.port.to_string())
         .set("NAMESRV_ADDR", servers)
         .set("ROCKETMQ_CONFIG_NAMESRVADDR", servers)
@@ -120,6 +179,11 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
     if let Some(acl) = &cluster.acl {
         env = env.set_from_secret("ROCKETMQ_CONFIG_ACCESSKEY", &acl.admin_secret, "username");
         env = env.set_from_secret("ROCKETMQ_CONFIG_SECRETKEY", &acl.admin_secret, "password");
+    }
+    env = spring_boot::with_logging_env(files, env);
+    if replaces_index_page(console) {
+        let locations = format!("file:{}/,classpath:/public/", files.absolute_path(PUBLIC_DIR));
+        env = env.set_default("SPRING_WEB_RESOURCES_STATICLOCATIONS", &locations, &console.process.workload.extra_env);
     }
     let ports = vec![("http".to_owned(), port)];
     ContainerSettings {
