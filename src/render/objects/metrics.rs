@@ -3,15 +3,21 @@
 use minijinja::context;
 
 use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
-use super::pod::{ContainerSettings, Env, PodSettings};
+use super::pod::{self, ContainerSettings, Env, HelperContainer, PodSettings};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
-use super::{Object, ObjectRenderer, object, workload_object};
-use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
+use super::spring_boot::{self, ConfigFiles, field_values};
+use super::{Object, ObjectRenderer, java, object, workload_object};
+use crate::cluster::agent::unique_name;
+use crate::cluster::{Cluster, Exporter, Metrics, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
+use crate::render::subtree::{sequence, subtree};
+use crate::yaml;
 
 /// The component of the exporter and of the metrics Service. The Service has it even if it selects brokers.
 const COMPONENT: Component = Component::Part(Role::Exporter);
+
+const WAIT_SCRIPT: &str = include_str!("../../../templates/wait-for-broker.sh");
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     match &cluster.metrics {
@@ -22,7 +28,10 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         }
         Metrics::Exporter(exporter) => {
             renderer.emit(service(cluster, exporter.port, &selector(cluster, COMPONENT)))?;
-            renderer.emit(deployment(cluster, exporter))
+            let files = ConfigFiles::new(&exporter.process, &naming::exporter(&cluster.release.name), renderer)?;
+            let deployment = deployment(cluster, exporter, &files);
+            renderer.emit(files.into_config_map(cluster)?)?;
+            renderer.emit(deployment)
         }
     }
 }
@@ -32,21 +41,49 @@ fn service(cluster: &Cluster, port: u16, selector: &StringMap) -> Object {
     object("metrics-service.yaml.j2", meta, context! { selector => string_map_subtree(selector), port })
 }
 
-fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
-    let settings = PodSettings::new(&exporter.process);
+fn deployment(cluster: &Cluster, exporter: &Exporter, files: &ConfigFiles<'_>) -> Object {
+    let settings = PodSettings { annotations: files.checksum_annotation(), ..PodSettings::new(&exporter.process) };
+    let extra_context = context! {
+        config_mounts => subtree(sequence([files.mount()])),
+        config_volume => subtree(sequence([files.volume()])),
+    };
+    let container = container(cluster, exporter, files);
     let name = naming::exporter(&cluster.release.name);
-    workload_object("exporter-deployment.yaml.j2", cluster, name, settings, container(cluster, exporter), context! {})
+    workload_object("exporter-deployment.yaml.j2", cluster, name, settings, container, extra_context)
+}
+
+/// Returns the init container that delays the exporter until a broker has registered.
+pub(super) fn init_container(cluster: &Cluster, process: &Process) -> Option<yaml::Value> {
+    if process.role != Role::Exporter {
+        return None;
+    }
+    let mut user_containers = field_values(&process.workload.init_containers, "name");
+    user_containers.extend(field_values(&process.workload.sidecars, "name"));
+    let env = Env::default()
+        .set("ROCKETMQ_HOME", &cluster.image.home)
+        .set("CLASS_PATH", &java::class_path(cluster))
+        .set("NAMESRV_ADDR", &cluster.name_servers.address_list);
+    let container = HelperContainer {
+        name: &unique_name("wait-for-broker", &user_containers),
+        command: vec!["bash".to_owned(), "-c".to_owned()],
+        args: vec![WAIT_SCRIPT.to_owned()],
+        env,
+        cpu: "10m",
+        memory: ["128Mi", "256Mi"],
+        mounts: vec![pod::writable_mount("tmp", "/tmp")],
+    };
+    Some(pod::helper_container(cluster, container))
 }
 
 /// Returns the exporter's container. Spring Boot reads its settings from environment variables, which work with any
 /// image entrypoint.
-fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerSettings {
+fn container(cluster: &Cluster, exporter: &Exporter, files: &ConfigFiles<'_>) -> ContainerSettings {
     let port = u32::from(exporter.port);
     let env = Env::default()
-        .set("JAVA_TOOL_OPTIONS", &format!("-Duser.home=/tmp -Duser.timezone={}", cluster.timezone))
+        .set("JAVA_TOOL_OPTIONS", &spring_boot::jvm_options(cluster, files))
         .set("SERVER_PORT", &exporter.port.to_string())
-        .set("ROCKETMQ_CONFIG_NAMESRVADDR", &cluster.name_servers.address_list)
-        .set("ROCKETMQ_CONFIG_ROCKETMQVERSION", &cluster.version.to_string().replace('.', "_"));
+        .set("ROCKETMQ_CONFIG_NAMESRVADDR", &cluster.name_servers.address_list);
+    let env = spring_boot::with_logging_env(files, env);
     let ports = vec![("metrics".to_owned(), port)];
     ContainerSettings {
         env,
