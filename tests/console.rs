@@ -89,6 +89,13 @@ fn users_from_a_secret_keep_the_default_roles() {
 }
 
 #[test]
+fn behind_an_ingress_tomcat_validates_the_forwarded_headers() {
+    let console = Application::new("console", &format!("{ACL}console: {{ingress: {{host: console.example.com}}}}"));
+    assert_eq!(console.env("SERVER_FORWARDHEADERSSTRATEGY"), Some("native"));
+    assert_eq!(console.env("SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES"), Some(".*"));
+}
+
+#[test]
 fn every_dashboard_client_uses_tls_if_it_is_required() {
     for (mode, expected) in [("required", Some("true")), ("offered", None)] {
         let console = Application::new("console", &format!("{ACL}tls: {{enabled: true, issuer: ca, mode: {mode}}}"));

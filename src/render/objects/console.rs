@@ -35,6 +35,9 @@ const QUIET_TOPIC_STATISTICS: &str = "-Dlogging.level.org.apache.rocketmq.dashbo
 /// The directory of the config volume whose files the Dashboard serves instead of its own, without a login.
 const PUBLIC_DIR: &str = "public";
 
+/// The variables that select the peers whose forwarded headers Tomcat reads, in Dashboard 1.0.0 and in later versions.
+const TRUSTED_PROXY_VARIABLES: [&str; 2] = ["SERVER_TOMCAT_INTERNALPROXIES", "SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES"];
+
 /// The Ingress annotation that enables sticky sessions in ingress-nginx. Other Ingress controllers ignore it.
 ///
 /// The Service's session affinity is not enough, because Ingress controllers route directly to Pods.
@@ -167,8 +170,13 @@ fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> C
         .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &is_login_required.to_string());
     if console.ingress.is_some() {
         // The Dashboard rejects logins that appear to be cross-site. Behind an Ingress, it must read the browser's host
-        // from the forwarded headers.
-        env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "framework");
+        // from the forwarded headers. The strategy `framework` is unsafe: it copies these headers unchecked into the
+        // request's URL, on which the Dashboard bases its login and permission checks.
+        env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "native");
+        // By default, Tomcat ignores the headers of an ingress controller that has no private IP address.
+        for name in TRUSTED_PROXY_VARIABLES {
+            env = env.set_default(name, ".*", &console.process.workload.extra_env);
+        }
     }
     if cluster.uses_internal_tls() {
         env = env.set("ROCKETMQ_CONFIG_USETLS", "true");
