@@ -63,9 +63,9 @@ section! {
     ConsoleAuth;
     "existingSecret" existing_secret: String = Kind::optional_text(&format::SECRET_NAME),
         "A Secret whose `users.properties` key has lines such as `user=password,1`. Setting it enables login. With \
-         `acl.enabled`, users log in as ACL users instead.",
+         `acl.enabled`, ACL super users log in instead.",
         "含有 `users.properties` 键的 Secret，每行写作 `user=password,1`。设置后启用登录。使用 `acl.enabled` 时，\
-         改用 ACL 用户登录。";
+         改用 ACL 超级用户登录。";
     "open" open: bool = Kind::Switch(false),
         "Whether to allow access without a login. Use only on trusted networks: anyone who reaches RocketMQ Dashboard \
          can delete topics.",
