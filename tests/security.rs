@@ -14,7 +14,8 @@ fn rmq(arguments: &str, stdin: &str) -> CommandOutput {
 }
 
 fn objects(values: &str, arguments: &str) -> Vec<Value> {
-    let list: Value = serde_json::from_str(&rmq(&format!("render -f - -o json {arguments}"), values).success()).unwrap();
+    let list: Value =
+        serde_json::from_str(&rmq(&format!("render -f - -o json {arguments}"), values).success()).unwrap();
     list["items"].as_array().unwrap().clone()
 }
 
@@ -26,7 +27,11 @@ fn find<'a>(objects: &'a [Value], kind: &str, component: &str) -> &'a Value {
 /// Returns the components of the objects that contain `text`.
 fn components_with(objects: &[Value], text: &str) -> Vec<String> {
     let matching = objects.iter().filter(|object| object.to_string().contains(text));
-    matching.map(|object| object["metadata"]["labels"]["app.kubernetes.io/component"].as_str().unwrap().to_owned()).collect()
+    matching
+        .map(|object| {
+            object["metadata"]["labels"]["app.kubernetes.io/component"].as_str().unwrap_or("shared").to_owned()
+        })
+        .collect()
 }
 
 /// Returns the severity and code of each security finding, sorted.
@@ -162,7 +167,8 @@ fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
 #[test]
 fn values_and_their_manifests_get_the_same_findings() {
     let (public, local) = ("warning[RMQ710]", "info[RMQ711]");
-    let balancer = |settings| format!("external: {{type: loadBalancer, domain: a.example, loadBalancer: {{{settings}}}}}\n");
+    let balancer =
+        |settings| format!("external: {{type: loadBalancer, domain: a.example, loadBalancer: {{{settings}}}}}\n");
     let proxies = "proxy: {enabled: true, service: LoadBalancer}\n";
     for (values, expected) in [
         (balancer(""), &[public, public][..]),
@@ -172,7 +178,10 @@ fn values_and_their_manifests_get_the_same_findings() {
         (balancer("sourceRanges: [0.0.0.0/1, 128.0.0.0/1]"), &[public, public]),
         (balancer("annotations: {service.beta.kubernetes.io/load-balancer-source-ranges: 10.0.0.0/8}"), &[]),
         (balancer("annotations: {networking.gke.io/load-balancer-type: Internal}"), &[local, local]),
-        (balancer("annotations: {service.beta.kubernetes.io/azure-load-balancer-internal: \"false\"}"), &[public, public]),
+        (
+            balancer("annotations: {service.beta.kubernetes.io/azure-load-balancer-internal: \"false\"}"),
+            &[public, public],
+        ),
         (proxies.to_owned(), &[public]),
         (proxies.to_owned() + ACL, &[]),
         (include_str!("../examples/host-network.yaml").to_owned(), &[local, local]),

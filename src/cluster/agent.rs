@@ -60,7 +60,7 @@ fn string_field<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
 }
 
 /// Returns `name`, with a numeric suffix if `name` is in use. A path is also in use if `in_use` has a path below it.
-fn unique_name(name: &str, in_use: &[&str]) -> String {
+pub(crate) fn unique_name(name: &str, in_use: &[&str]) -> String {
     let is_in_use = |name: &str| {
         in_use.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))
     };

@@ -117,6 +117,11 @@ pub(crate) fn config_map_v2(workload: &str, suffix: &str) -> String {
     config(workload, suffix) + CONFIG_MAP_V2_SUFFIX
 }
 
+/// Returns the name of the Dashboard's or the exporter's ConfigMap. The suffix avoids ConfigMaps that users mount.
+pub(crate) fn spring_boot_config_map(deployment: &str) -> String {
+    format!("{deployment}-rmq-config")
+}
+
 /// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
 pub(crate) fn agent_config_map(release: &str, content_hash: &str) -> String {
     format!("{release}-agent-{content_hash:.10}")

@@ -34,6 +34,7 @@ templates! {
     "certificate.yaml.j2",
     "config.yaml.j2",
     "console-deployment.yaml.j2",
+    "console-index.html.j2",
     "console-ingress.yaml.j2",
     "console-service.yaml.j2",
     "controller-statefulset.yaml.j2",
@@ -53,6 +54,7 @@ templates! {
     "proxy-service.yaml.j2",
     "service-account.yaml.j2",
     "smoke-test-job.yaml.j2",
+    "spring-boot-logback.xml.j2",
     "toolbox-deployment.yaml.j2",
     "topics-job.yaml.j2",
 }

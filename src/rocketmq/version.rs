@@ -111,6 +111,11 @@ facts! {
     /// Returns true if controllers have built-in metrics. `ControllerConfig` gains `metricsExporterType` after 5.1.4.
     has_controller_metrics: (5, 2, 0)..;
 
+    /// Returns true if a proxy starts only when its `metricsExporterType` is a number.
+    ///
+    /// 5.4.0 reads `ProxyConfig` with fastjson2, which picks the `int` setter. 5.5.0 removes that setter. Both tested.
+    needs_numeric_proxy_exporter: (5, 4, 0)..(5, 5, 0);
+
     /// Returns true when a `DLedger` broker loses acknowledged messages after an unclean restart.
     ///
     /// 5.2.0: `dledgerRecoverAbnormally` in `store/.../dledger/DLedgerCommitLog.java` ignores the 48-byte header of

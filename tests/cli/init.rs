@@ -32,8 +32,10 @@ fn starter_values_render_without_findings() {
     }
     for args in cases {
         let values = rmq([&["init", "-q"][..], &args].concat()).run().success();
-        let output = rmq(["render", "-q", "-f", "-"]).stdin(values.as_str()).run();
-        assert_eq!((output.code, output.stderr.as_str()), (0, ""), "{args:?}\n{values}");
+        let output = rmq(["render", "-q", "-f", "-", "--message-format", "concise"]).stdin(values.as_str()).run();
+        // Node ports always get an info.
+        let finding = output.stderr.lines().find(|line| !line.contains("info[RMQ711]"));
+        assert_eq!((output.code, finding), (0, None), "{args:?}\n{values}");
         let version = if args.contains(&"dledger") { "4.9.7" } else { "5.5.0" };
         assert!(output.stdout.contains(&format!("image: apache/rocketmq:{version}\n")), "{args:?}");
     }

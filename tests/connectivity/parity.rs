@@ -205,7 +205,13 @@ fn examples_are_reachable_and_agree_with_their_manifests() {
         for values in [example.clone(), apply_overrides(&example, &["networkPolicy: {enabled: true}"])] {
             assert!(assert_parity_if_renders(&values), "{values}");
             let verdicts = verdict_summary(&analyze_connectivity(&values));
-            assert!(verdicts.starts_with("yes") && !verdicts.contains("may"), "{verdicts}\n{values}");
+            if example.contains("  clients:") {
+                assert_eq!(verdicts, "no only no", "{values}");
+            } else if example.contains("sourceRanges:") {
+                assert_eq!(verdicts, "may may only", "{values}");
+            } else {
+                assert!(verdicts.starts_with("yes") && !verdicts.contains("may"), "{verdicts}\n{values}");
+            }
         }
     }
 }
@@ -225,7 +231,8 @@ fn values_and_manifests_agree_for_each_override() {
 #[test]
 fn patches_change_the_verdict_for_values() {
     for (patch, name, expected) in PATCH_CASES {
-        let values = apply_overrides(&read_example(name), &[&values_with_patch(patch)]);
+        let unrestricted = read_example(name).replace("sourceRanges:", "# sourceRanges:");
+        let values = apply_overrides(&unrestricted, &[&values_with_patch(patch)]);
         assert!(assert_parity_if_renders(&values), "{patch} does not render");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{patch}");
     }

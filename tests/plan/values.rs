@@ -43,7 +43,8 @@ fn ordinary_changes_are_assessed() {
         "{}",
         "{mode: replicated}",
         "{mode: standalone}",
-        "{proxy: {enabled: true}, acl: {enabled: true, adminSecret: a}, tls: {enabled: true, issuer: i}, networkPolicy: {enabled: true}}",
+        "{proxy: {enabled: true}, acl: {enabled: true, adminSecret: a}, tls: {enabled: true, issuer: i}, networkPolicy: {enabled: true}, \
+         broker: {config: {authorizationProvider: dev.rmq.acl.DenyByDefaultProvider}}}",
     ];
     let changes = [
         r#"version="5.5.1""#,

@@ -46,7 +46,7 @@ fn annotated_codes(text: &str) -> BTreeSet<(Option<usize>, String)> {
 ///
 /// `large-deletion-batch` counts only for its own fixtures, because it reports every default RocketMQ 4.9 cluster.
 /// So does `open-node-port`, which reports every cluster with node ports.
-fn is_relevant(rule: rmq::diagnostic::Code, finding: rmq::diagnostic::Code) -> bool {
+pub(crate) fn is_relevant(rule: rmq::diagnostic::Code, finding: rmq::diagnostic::Code) -> bool {
     finding == rule || !["large-deletion-batch", "open-node-port"].contains(&finding.name)
 }
 

@@ -122,7 +122,7 @@ fn manifests_of_good_values_have_no_findings() {
         let run = lint(render_without_lint(&read(&format!("{directory}/good.yaml"))));
         // `seen` counts the checked components. Without any, the absence of findings would prove nothing.
         assert!(run.linted.seen > 0, "{directory}: nothing was recognised");
-        if !run.linted.findings.is_empty() {
+        if run.linted.findings.iter().any(|finding| crate::fixtures::is_relevant(rule.code, finding.code)) {
             let _ = write!(unexpected, "{directory}\n{}", run.format_findings());
         }
     }

@@ -14,8 +14,10 @@ fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container_name = container.get("name").unwrap().as_str().unwrap();
     let mut items = vec![("sidecars", format!(r#"{{"name": "{container_name}", "image": "x"}}"#))];
     for name in strings_in_list(container, "env", "name") {
-        // `rmq` leaves this variable out if the user sets it.
-        if name != "ROCKSDB_SHAREDLIB_DIR" {
+        // `rmq` leaves these variables out if the user sets them.
+        if !["ROCKSDB_SHAREDLIB_DIR", "LOGGING_CONFIG", "SPRING_WEB_RESOURCES_STATICLOCATIONS"].contains(&name.as_str())
+            && !name.ends_with("_INTERNALPROXIES")
+        {
             items.push(("extraEnv", format!(r#"{{"name": "{name}"}}"#)));
         }
     }
@@ -30,6 +32,10 @@ fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     }
     // The agent's volume and heap variable are not reserved: the user may reuse their names. See `tests/agent.rs`.
     items.retain(|(_, item)| !item.contains("rmq-agent") && !item.contains("RMQ_AGENT_HEAP"));
+    // The same applies to the config files of the Dashboard and the exporter. See `tests/console.rs`.
+    items.retain(|(_, item)| !item.contains("rmq-config") && !item.contains("role-permission.yml"));
+    // And to the ACL provider's volume. See `tests/security.rs`.
+    items.retain(|(_, item)| !item.contains("rmq-acl"));
     items
 }
 

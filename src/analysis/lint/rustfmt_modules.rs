@@ -5,6 +5,7 @@ mod rules {
     mod accounts_not_kept;
     mod accounts_unfit;
     mod acl_file_unreadable;
+    mod acl_incomplete;
     mod acl_without_effect;
     mod advertise_mismatch;
     mod bare_pod;
@@ -13,6 +14,7 @@ mod rules {
     mod broker_name_changes;
     mod broker_name_clash;
     mod broker_value_type;
+    mod client_list_ineffective;
     mod clusters_mixed;
     mod config_folder_hidden;
     mod config_line;
@@ -58,6 +60,8 @@ mod rules {
     mod node_port_range_changed;
     mod object_refused;
     mod object_twice;
+    mod open_load_balancer;
+    mod open_node_port;
     mod overridden_option;
     mod page_cache_starved;
     mod password_in_config;

@@ -80,13 +80,7 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
     ReservedNames {
         section: "metrics.exporter",
         container: "exporter",
-        env: &[
-            "TZ",
-            "JAVA_TOOL_OPTIONS",
-            "SERVER_PORT",
-            "ROCKETMQ_CONFIG_NAMESRVADDR",
-            "ROCKETMQ_CONFIG_ROCKETMQVERSION",
-        ],
+        env: &["TZ", "JAVA_TOOL_OPTIONS", "SERVER_PORT", "ROCKETMQ_CONFIG_NAMESRVADDR"],
         volumes: &["tmp"],
         mount_paths: &["/tmp"],
     },

@@ -126,8 +126,8 @@ fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
         && let Some(acl) = cluster.acl.as_ref()
     {
         let (english, secret) = (&console_step.about, &acl.admin_secret);
-        console_step.about = format!("{english}. Log in as an ACL user, such as the one in Secret {secret}");
-        console_step.about_zh = format!("{}。以 ACL 用户登录，例如 Secret {secret} 中的用户", console_step.about_zh);
+        console_step.about = format!("{english}. Log in as the ACL administrator in Secret {secret}");
+        console_step.about_zh = format!("{}。以 Secret {secret} 中的 ACL 管理员登录", console_step.about_zh);
     }
     Some(console_step)
 }

@@ -22,6 +22,7 @@ mod policies;
 mod probe;
 mod proxies;
 mod smoke_test;
+mod spring_boot;
 mod store;
 mod tls;
 mod toolbox;

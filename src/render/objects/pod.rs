@@ -7,7 +7,7 @@ use minijinja::{Value, context};
 use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
-use super::{acl_provider, agent, credentials, joined, placement, tls, wait_for_dns};
+use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
@@ -49,6 +49,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let init_containers =
         credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
+    let init_containers = init_containers.chain(metrics::init_container(cluster, settings.process));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));
     let volumes =
         volumes.chain(joined::volume(cluster, settings.process.role)).chain(yaml_values(&workload.extra_volumes));

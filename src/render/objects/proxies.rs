@@ -79,6 +79,9 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     for (key, value) in BuiltinMetrics::new(cluster).settings() {
         // The port must be a JSON number; the other settings stay strings.
         settings[key] = value.parse::<u16>().map_or_else(|_| value.clone().into(), Into::into);
+        if value == "PROM" && cluster.version.needs_numeric_proxy_exporter() {
+            settings[key] = 2.into();
+        }
     }
     format!("{settings:#}\n")
 }

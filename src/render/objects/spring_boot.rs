@@ -114,7 +114,7 @@ pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String 
     options.push("-Drocketmq.client.logUseSlf4j=true".to_owned());
     options.push(format!("-Drmq.logback.configurationFile={}", files.absolute_path(LOGBACK_FILE)));
     // The Dashboard does not apply its own TLS setting to the clients that it creates for ACL users.
-    options.extend(tls::client_jvm_option(cluster).map(str::to_owned));
+    options.extend(tls::client_jvm_options(cluster));
     options.join(" ")
 }
 

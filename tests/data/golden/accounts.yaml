@@ -640,6 +640,25 @@ data:
 binaryData:
   rmq-agent.jar: ""
 ---
+# Source: rmq/templates/acl-provider.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  rmq-acl.jar: ""
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -675,6 +694,7 @@ data:
     authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
     authorizationEnabled=true
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     checkSyncStateSetPeriod=1000
@@ -718,6 +738,7 @@ data:
     authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
     authorizationEnabled=true
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     checkSyncStateSetPeriod=1000
@@ -761,6 +782,7 @@ data:
     authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
     authorizationEnabled=true
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     checkSyncStateSetPeriod=1000
@@ -910,7 +932,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "4447dc19a7d8f7614fcc96bc1c93cc06"
+        rmq.dev/config-checksum: ccdbfbf198496daaeb43bbaca5ee5a45
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1126,6 +1148,10 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
+          readOnly: true
       - name: coordinator
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent
@@ -1214,6 +1240,9 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1272,6 +1301,7 @@ data:
       "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider",
       "authorizationEnabled": "true",
       "authorizationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthorizationMetadataProvider",
+      "authorizationProvider": "dev.rmq.acl.DenyByDefaultProvider",
       "authorizationWhitelist": "29,30,31",
       "enableAclRpcHookForClusterMode": "true",
       "grpcServerPort": 8081,
@@ -1393,7 +1423,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "015be00927d4b08a3383bced470ab2cf"
+        rmq.dev/config-checksum: "701ba72040c8e5344406fcd1a69fb05c"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1593,6 +1623,10 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -1623,6 +1657,9 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -1673,6 +1710,43 @@ spec:
     targetPort: 8082
     protocol: TCP
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-console-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  role-permission.yml: |
+    rolePerms:
+      Normal: []
+  users.properties: |
+    # Only ACL users can log in.
+---
 # Source: rmq/templates/console-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -1700,6 +1774,8 @@ spec:
         app.kubernetes.io/component: console
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: bc1481a6b4753831a0fdec03c3229a91
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1732,7 +1808,7 @@ spec:
         - name: TZ
           value: UTC
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC"
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dtls.enable=true -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
         - name: SERVER_PORT
           value: "8082"
         - name: NAMESRV_ADDR
@@ -1763,6 +1839,8 @@ spec:
             secretKeyRef:
               name: rocketmq-admin
               key: password
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
         ports:
         - name: http
           containerPort: 8082
@@ -1800,6 +1878,17 @@ spec:
           mountPath: /tmp
         - name: data
           mountPath: /tmp/rocketmq-console/data
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/role-permission.yml
+          subPath: role-permission.yml
+          readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/users.properties
+          subPath: users.properties
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -1807,6 +1896,16 @@ spec:
       - name: data
         emptyDir:
           sizeLimit: 1Gi
+      - name: rmq-config
+        configMap:
+          name: rocketmq-console-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
+          - key: role-permission.yml
+            path: role-permission.yml
+          - key: users.properties
+            path: users.properties
 ---
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1

@@ -1127,6 +1127,61 @@ spec:
             port:
               number: 8082
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-console-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  public-index.html: |
+    <!doctype html>
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width">
+    <title>RocketMQ Dashboard</title>
+    <div id="root"></div>
+    <script type="module">
+      // RocketMQ Dashboard 2.1.0 sends its API requests to localhost. Send them to this page's origin instead.
+      const localhost = "http://localhost:8082/";
+      const browserFetch = window.fetch;
+      window.fetch = function (resource, options) {
+        const url = String(resource);
+        return browserFetch(url.startsWith(localhost) ? "/" + url.slice(localhost.length) : resource, options);
+      };
+
+      // The names of the image's script and style sheet contain a build hash.
+      const response = await fetch("/asset-manifest.json", { cache: "no-store" });
+      const { files } = await response.json();
+      document.head.append(
+        Object.assign(document.createElement("link"), { rel: "stylesheet", href: files["main.css"] }),
+        Object.assign(document.createElement("script"), { src: files["main.js"] }),
+      );
+    </script>
+---
 # Source: rmq/templates/console-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -1154,6 +1209,8 @@ spec:
         app.kubernetes.io/component: console
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "870ebe591dc2835517bf874f2392b1a3"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1186,7 +1243,7 @@ spec:
         - name: TZ
           value: UTC
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC"
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml"
         - name: SERVER_PORT
           value: "8082"
         - name: NAMESRV_ADDR
@@ -1204,7 +1261,15 @@ spec:
         - name: ROCKETMQ_CONFIG_LOGINREQUIRED
           value: "true"
         - name: SERVER_FORWARDHEADERSSTRATEGY
-          value: framework
+          value: native
+        - name: SERVER_TOMCAT_INTERNALPROXIES
+          value: ".*"
+        - name: SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES
+          value: ".*"
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
+        - name: SPRING_WEB_RESOURCES_STATICLOCATIONS
+          value: "file:/etc/rmq-config/public/,classpath:/public/"
         ports:
         - name: http
           containerPort: 8082
@@ -1246,6 +1311,9 @@ spec:
           mountPath: /tmp/rocketmq-console/data/users.properties
           subPath: users.properties
           readOnly: true
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -1259,6 +1327,14 @@ spec:
           items:
           - key: users.properties
             path: users.properties
+      - name: rmq-config
+        configMap:
+          name: rocketmq-console-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
+          - key: public-index.html
+            path: public/index.html
 ---
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1

@@ -105,6 +105,9 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.241"
+  loadBalancerSourceRanges:
+  - "192.168.0.0/16"
+  - "10.0.0.0/8"
   selector:
     app.kubernetes.io/component: namesrv
     app.kubernetes.io/instance: rocketmq
@@ -822,6 +825,9 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.209"
+  loadBalancerSourceRanges:
+  - "192.168.0.0/16"
+  - "10.0.0.0/8"
   # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
   # but can still serve them.
   publishNotReadyAddresses: true
@@ -861,6 +867,9 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.210"
+  loadBalancerSourceRanges:
+  - "192.168.0.0/16"
+  - "10.0.0.0/8"
   # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
   # but can still serve them.
   publishNotReadyAddresses: true
@@ -900,6 +909,9 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.211"
+  loadBalancerSourceRanges:
+  - "192.168.0.0/16"
+  - "10.0.0.0/8"
   # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
   # but can still serve them.
   publishNotReadyAddresses: true
@@ -1306,6 +1318,9 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.215"
+  loadBalancerSourceRanges:
+  - "192.168.0.0/16"
+  - "10.0.0.0/8"
   selector:
     app.kubernetes.io/component: proxy
     app.kubernetes.io/instance: rocketmq
@@ -1535,6 +1550,38 @@ spec:
     targetPort: 8082
     protocol: TCP
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-console-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
 # Source: rmq/templates/console-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -1562,6 +1609,8 @@ spec:
         app.kubernetes.io/component: console
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1594,7 +1643,7 @@ spec:
         - name: TZ
           value: UTC
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC"
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml"
         - name: SERVER_PORT
           value: "8082"
         - name: NAMESRV_ADDR
@@ -1611,6 +1660,8 @@ spec:
           value: /tmp/rocketmq-console/data
         - name: ROCKETMQ_CONFIG_LOGINREQUIRED
           value: "false"
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
         ports:
         - name: http
           containerPort: 8082
@@ -1648,6 +1699,9 @@ spec:
           mountPath: /tmp
         - name: data
           mountPath: /tmp/rocketmq-console/data
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -1655,6 +1709,12 @@ spec:
       - name: data
         emptyDir:
           sizeLimit: 1Gi
+      - name: rmq-config
+        configMap:
+          name: rocketmq-console-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
 ---
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1

@@ -853,6 +853,38 @@ spec:
     nodePort: 28080
     protocol: TCP
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-console-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "4.9.7"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
 # Source: rmq/templates/console-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -880,6 +912,8 @@ spec:
         app.kubernetes.io/component: console
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -912,7 +946,7 @@ spec:
         - name: TZ
           value: Asia/Shanghai
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=Asia/Shanghai"
+          value: "-Duser.home=/tmp -Duser.timezone=Asia/Shanghai -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml"
         - name: SERVER_PORT
           value: "8080"
         - name: NAMESRV_ADDR
@@ -929,6 +963,8 @@ spec:
           value: /tmp/rocketmq-console/data
         - name: ROCKETMQ_CONFIG_LOGINREQUIRED
           value: "true"
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
         ports:
         - name: http
           containerPort: 8080
@@ -970,6 +1006,9 @@ spec:
           mountPath: /tmp/rocketmq-console/data/users.properties
           subPath: users.properties
           readOnly: true
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -983,6 +1022,12 @@ spec:
           items:
           - key: users.properties
             path: users.properties
+      - name: rmq-config
+        configMap:
+          name: rocketmq-console-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
 ---
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1
@@ -1008,6 +1053,38 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-exporter-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "4.9.7"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
 ---
 # Source: rmq/templates/exporter-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1037,6 +1114,8 @@ spec:
         app.kubernetes.io/component: metrics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1050,6 +1129,60 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: wait-for-broker
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Waits until a broker has registered. The exporter reads the cluster name only once, at startup.
+          # Without that name, it never reports topic offsets or consumer offsets.
+          list_brokers() {
+            java -Xmx64m -XX:+UseSerialGC -XX:-UsePerfData -Duser.home=/tmp -Drocketmq.client.logUseSlf4j=true \
+              -cp "$CLASS_PATH" org.apache.rocketmq.tools.command.MQAdminStartup clusterList -n "$1"
+          }
+
+          # The exporter can pick any name server, so every name server that responds must list a broker.
+          is_registered() {
+            local server table status=1
+            for server in ${NAMESRV_ADDR//;/ }; do
+              table=$(list_brokers "$server" | sed -n '/^#Cluster Name/,$p')
+              [ -n "$table" ] || continue
+              [[ $table == *:[0-9]* ]] || return 1
+              status=0
+            done
+            return $status
+          }
+
+          until is_registered; do
+            echo "Waiting for a broker to register with the name servers."
+            sleep 5
+          done
+        env:
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-4.9.7
+        - name: CLASS_PATH
+          value: "/home/rocketmq/rocketmq-4.9.7/conf:/home/rocketmq/rocketmq-4.9.7/lib/*"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        resources:
+          requests:
+            cpu: 10m
+            memory: 128Mi
+          limits:
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
       containers:
       - name: exporter
         image: sawyerlan/rocketmq-exporter:0.0.2
@@ -1058,13 +1191,13 @@ spec:
         - name: TZ
           value: Asia/Shanghai
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=Asia/Shanghai"
+          value: "-Duser.home=/tmp -Duser.timezone=Asia/Shanghai -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml"
         - name: SERVER_PORT
           value: "5557"
         - name: ROCKETMQ_CONFIG_NAMESRVADDR
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
-        - name: ROCKETMQ_CONFIG_ROCKETMQVERSION
-          value: "4_9_7"
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
         ports:
         - name: metrics
           containerPort: 5557
@@ -1100,10 +1233,19 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: rmq-config
+        configMap:
+          name: rocketmq-exporter-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
 ---
 # Source: rmq/templates/toolbox-deployment.yaml.j2
 apiVersion: apps/v1

@@ -1,5 +1,6 @@
 # Clients come from outside: to the broker at its node, to the proxy at any node, to the dashboard with a password.
 #! warning RMQ201 | replicas: 1  # name servers
+#! info RMQ711 | type: NodePort
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: mq, namespace: shop}

@@ -1,6 +1,8 @@
 # Clients outside get the address of a Pod; of the second broker the right address with the wrong port. The third is right.
 #! error RMQ511 | type: NodePort  # a
 #! error RMQ512 | nodePort: 30912
+#! info RMQ711 | type: NodePort  # a
+#! info RMQ711 | type: NodePort
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: brokers}

@@ -51,13 +51,14 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class RequestMatrix {
     private static final String[] USERS = {"anonymous", "no-rules", "with-rules"};
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 5_000;
 
     /** A proxy reports a denial as a system error, so only the text identifies it. */
     private static final Pattern DENIAL =
             Pattern.compile(
                     "has no permission|username cannot be null|authorization context|cannot"
-                        + " authorize|(topic|group) is null\\.|retry topic does not match");
+                            + " authorize|(?i)(topic|group|groupName|subscription|list|ack) is"
+                            + " (null|empty)\\.|retry topic does not match");
 
     /** Where a message's body starts in the commit log. */
     private static final int BODY_OFFSET = 88;
@@ -106,6 +107,7 @@ public final class RequestMatrix {
     private long ownMessage;
     private long otherMessage;
     private long misdirectedMessage;
+    private long halfMessage;
 
     private RequestMatrix(String adminPassword, String userPassword) throws Exception {
         this.adminPassword = adminPassword;
@@ -126,6 +128,7 @@ public final class RequestMatrix {
                                 name.matches(
                                         "(?i).*(topic|topicList|groups?|groupName)|b|boundaryType"));
         defaults.put("defaultTopic", "TBW102");
+        defaults.put("topicFilterType", "SINGLE_TAG");
         defaults.put("producerGroup", "0");
         defaults.put("bname", "rocketmq-broker");
         defaults.put("n", "rocketmq-broker");
@@ -148,6 +151,7 @@ public final class RequestMatrix {
         ownMessage = store(broker, Target.OWN, "orders");
         otherMessage = store(broker, Target.OTHER_TOPIC, "payments");
         misdirectedMessage = store(broker, Target.OWN, "payments");
+        halfMessage = store(broker, Target.OWN, "orders\u0002TRAN_MSG\u0001true");
         if (args.length > 3) {
             sendGrpcRequests(args[4]);
             sendRemotingRequests("proxy", args[3]);
@@ -176,6 +180,12 @@ public final class RequestMatrix {
         RemotingCommand commit = request(RequestCode.END_TRANSACTION, Target.OWN);
         commit.addExtField("commitLogOffset", Long.toString(misdirectedMessage));
         report(server, address, "with-rules", "MISDIRECTED", commit);
+        for (String user : USERS) {
+            commit = request(RequestCode.END_TRANSACTION, Target.OWN);
+            commit.addExtField("topic", "RMQ_SYS_TRANS_HALF_TOPIC");
+            commit.addExtField("commitLogOffset", Long.toString(halfMessage));
+            report(server, address, user, "CHECK_RESPONSE", commit);
+        }
         RemotingCommand retry = request(RequestCode.CONSUMER_SEND_MSG_BACK, Target.OWN);
         retry.addExtField("offset", Long.toString(ownMessage + BODY_OFFSET));
         report(server, address, "with-rules", "IMITATION", retry);
@@ -248,7 +258,6 @@ public final class RequestMatrix {
         } catch (RemotingTimeoutException e) {
             // A server always responds to a request that it denies.
             verdict = "allowed";
-            System.out.println("TIMEOUT " + request.getCode() + server); // DEBUG
         }
         System.out.println(String.join(" ", server, user, target, "" + request.getCode(), verdict));
     }
@@ -339,7 +348,6 @@ public final class RequestMatrix {
         if (text.contains(adminPassword) || text.contains(userPassword)) {
             return "password";
         }
-        System.out.println("REMARK " + error.replace("\n", " ") + " ."); // DEBUG
         return DENIAL.matcher(error).find() ? "denied" : "allowed";
     }
 

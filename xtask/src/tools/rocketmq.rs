@@ -129,7 +129,7 @@ pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
 /// Returns the directory with the server and tool jars. It corresponds to `lib` in the official image.
 pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
     let mut artifacts = vec!["namesrv", "broker", "tools"];
-    let has_proxy = Release::find(version).map_or(!version.starts_with('4'), |release| release.has_published("proxy"));
+    let has_proxy = !version.starts_with('4');
     if has_proxy {
         artifacts.push("proxy");
     }

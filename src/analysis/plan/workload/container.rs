@@ -114,7 +114,7 @@ fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
     let setting = |key| context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key);
-    let is_exported = setting("metricsExporterType").as_deref() == Some("PROM");
+    let is_exported = matches!(setting("metricsExporterType").as_deref(), Some("PROM" | "2"));
     let configured_port = if is_exported { setting("metricsPromExporterPort") } else { None };
     let declared_port =
         container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());

@@ -21,5 +21,7 @@ pub fn run_checkstyle() -> Result<()> {
 pub fn run_shellcheck() -> Result<()> {
     process::run(
         Command::new("shellcheck").arg("--norc").args(project::find_files(&project::agent_path("scripts"), "sh")?),
-    )
+    )?;
+    let pod_script = process::project_root().join("templates/wait-for-broker.sh");
+    process::run(Command::new("shellcheck").args(["--norc", "--shell=bash"]).arg(pod_script))
 }

@@ -34,6 +34,11 @@ final class Checks {
         return all;
     }
 
+    void clear() {
+        all.clear();
+        identified = 0;
+    }
+
     boolean hasAdditions() {
         return all.size() > identified;
     }

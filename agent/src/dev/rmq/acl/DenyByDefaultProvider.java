@@ -16,8 +16,8 @@ import java.util.List;
  * The {@code authorizationProvider} of brokers and proxies.
  *
  * <p>RocketMQ 5.3.0 to 5.5.0 allow every request for which they find no permission to check. This
- * provider keeps all of RocketMQ's checks, adds the missing ones for client requests, and reserves
- * every other request for administrators. RocketMQ still evaluates the checks against its ACLs.
+ * provider keeps RocketMQ's checks, adds the missing ones for client requests, and reserves every
+ * other request for administrators. RocketMQ still evaluates the checks against its ACLs.
  */
 public final class DenyByDefaultProvider extends DefaultAuthorizationProvider {
     @Override

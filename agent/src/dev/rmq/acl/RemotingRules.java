@@ -3,6 +3,7 @@ package dev.rmq.acl;
 import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Validate;
 import org.apache.rocketmq.auth.authorization.context.DefaultAuthorizationContext;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.action.Action;
@@ -99,6 +100,8 @@ final class RemotingRules {
             case RequestCode.SEARCH_OFFSET_BY_TIMESTAMP:
             case RequestCode.GET_MAX_OFFSET:
             case RequestCode.GET_MIN_OFFSET:
+                // The allowlist skips the check below, so only an exception can deny these.
+                Validate.notBlank(topic);
                 if (checks.list().isEmpty()) {
                     checks.read(topic);
                 }
@@ -188,6 +191,10 @@ final class RemotingRules {
         StoredMessages store = StoredMessages.behind(channel);
         if (store != null) {
             MessageExt half = store.at(Long.parseLong(field("commitLogOffset")));
+            if (half != null && half.getTopic().equals(field("topic"))) {
+                // A response to a transaction check names the internal topic of half messages.
+                checks.clear();
+            }
             checks.topic(
                     half == null ? null : half.getProperty(MessageConst.PROPERTY_REAL_TOPIC),
                     Action.PUB);

@@ -33,12 +33,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if let Some(entry) = cluster.custom_acl_provider() {
         let message = "`authorizationProvider` replaces the provider that denies unchecked requests on the brokers";
         diagnostics.push(
-            entry.key.warning(CODE, message)
+            entry
+                .key
+                .warning(CODE, message)
                 .note("unless your class denies them too, any ACL user may read the administrator's password")
                 .help("remove this key from the values"),
         );
     } else if !cluster.loads_acl_provider(Role::Broker) {
-        let message = "the ACL of RocketMQ 5.5.1 lets any user read messages from topics that its rules do not cover";
+        let message = "the ACL of RocketMQ 5.5.1 lets any user read other topics, and can lose transactional messages";
         let help = msg!("set `broker.config.authorizationProvider: {}`", PROVIDER_CLASS);
         diagnostics.push(cluster.version.warning(CODE, message).help(help));
     }

@@ -30,13 +30,16 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         proxy_service == ServiceType::NodePort || (proxy_service == ServiceType::LoadBalancer && balancer_uses_nat);
     let has_block = clients.iter().any(|client| !client.cidr.is_empty());
     let has_direct_block = clients.iter().any(|client| !client.cidr.is_empty() && !client.proxies_only);
-    let servers_use_nodes = external.is_on_host_network() || (direct_uses_nat && external.brokers_use_external_addresses());
+    let servers_use_nodes =
+        external.is_on_host_network() || (direct_uses_nat && external.brokers_use_external_addresses());
 
     if servers_use_nodes && !has_direct_block {
         let message = "the client list blocks the brokers themselves: their connections come from node addresses";
         let help = "add the nodes' addresses as a `cidr` entry, or set `external.type: none` and expose only proxies";
         diagnostics.push(clients.error(CODE, message).help(help));
-    } else if (external.exposure.is_exposed() && !has_direct_block) || (proxy_service != ServiceType::ClusterIp && !has_block) {
+    } else if (external.exposure.is_exposed() && !has_direct_block)
+        || (proxy_service != ServiceType::ClusterIp && !has_block)
+    {
         let message = "the client list has no address block for the exposed servers: external clients cannot connect";
         diagnostics.push(clients.warning(CODE, message).help("add a `cidr` entry, or stop exposing these servers"));
     } else if direct_uses_nat || proxy_uses_nat {

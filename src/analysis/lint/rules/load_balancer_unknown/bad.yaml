@@ -1,2 +1,4 @@
 external:
   type: loadBalancer  # RMQ508
+  loadBalancer:
+    sourceRanges: [10.0.0.0/8]

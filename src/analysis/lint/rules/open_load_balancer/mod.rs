@@ -20,7 +20,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    findings.extend(exposure::in_manifests(context).iter().filter_map(|port| finding(port, "loadBalancerSourceRanges")));
+    findings
+        .extend(exposure::in_manifests(context).iter().filter_map(|port| finding(port, "loadBalancerSourceRanges")));
 }
 
 fn finding(port: &OpenPort, ranges_field: &str) -> Option<Diagnostic> {

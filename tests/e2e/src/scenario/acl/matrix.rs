@@ -25,9 +25,9 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const EACH_VERSION: Scenario = Scenario {
     name: "acl-versions",
-    description: "`acl-matrix` on 5.3.0 to 5.5.1, compared with stock 5.5.1",
+    description: "`acl-matrix` on 5.3.3 to 5.5.1, compared with stock 5.5.1",
     tier: RunTier::All,
-    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::RocketMq("5.3.0"), Tool::RocketMq("5.3.3"), Tool::RocketMq("5.4.0")],
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::RocketMq("5.3.3"), Tool::RocketMq("5.4.0")],
     run: check_each_version,
 };
 
@@ -83,22 +83,20 @@ fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Res
     let reference = collect(harness, "version=5.5.1", measured)?;
     ensure!(reference.leaks.is_empty(), "stock 5.5.1 returns a password: {:?}", reference.leaks);
     let mut stricter = &expected() & &reference.denied;
-    // A stock proxy denies offset queries even to the administrator, but consumers need them.
-    stricter.retain(|request| {
-        !(request.starts_with("proxy") && [" 29", " 30", " 31"].iter().any(|code| request.ends_with(code)))
-    });
+    // The provider allows this one request, because denying it loses the message.
+    ensure!(stricter.remove("broker with-rules CHECK_RESPONSE 37"), "RMQ712 is wrong about transaction checks");
     Assertion::Accounts.check(stricter.is_empty(), || format!("only stock 5.5.1 denies: {stricter:#?}"))?;
     for request in
         ["broker no-rules NOTHING 33", "broker with-rules OTHER_TOPIC 36", "grpc no-rules AS_ADMIN SendMessage"]
     {
         ensure!(reference.allowed.contains(request), "RMQ712 is wrong: stock 5.5.1 does not allow {request}");
     }
-    // The proxy of 5.3.0 is not published as a jar.
-    for settings in ["version=5.3.0,proxy.enabled=false", "version=5.3.3", "version=5.4.0", PROVIDER_ON_5_5_1] {
+    // The name servers and proxies of 5.3.0 to 5.3.2 are not available as jars.
+    for settings in ["version=5.3.3", "version=5.4.0", PROVIDER_ON_5_5_1] {
         let verdicts = collect(harness, settings, measured)?;
         Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed().context(settings))?;
         let mut denied = &expected() & &verdicts.denied;
-        denied.retain(|request| request.contains("with-rules OWN"));
+        denied.retain(|request| request.contains("with-rules OWN") || request.contains("CHECK_RESPONSE"));
         Assertion::Accounts.check(denied.is_empty(), || format!("{settings} denies clients: {denied:#?}"))?;
     }
     Ok(())
@@ -129,7 +127,6 @@ fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -
     }
     let mut verdicts = Verdicts::default();
     let output = String::from_utf8(capture_stdout(&mut java)?)?;
-    std::fs::write(format!("/tmp/w/matrix-{}.txt", settings.len().to_string() + &settings[..13]), &output)?; // DEBUG
     for (request, verdict) in output.lines().filter_map(|line| line.rsplit_once(' ')) {
         if verdict == "denied" {
             verdicts.denied.insert(request.to_owned());

@@ -1,0 +1,214 @@
+---
+# Source: rmq/templates/smoke-test-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-smoke-test-75f4dc
+  namespace: default
+  labels:
+    app.kubernetes.io/component: smoke-test
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  backoffLimit: 0
+  activeDeadlineSeconds: 180
+  ttlSecondsAfterFinished: 600
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: smoke-test
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 5
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: smoke-test
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - /bin/sh
+        - "-c"
+        args:
+        - |
+          # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
+          mqadmin() {
+            in_time || return
+            java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
+              "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" -cp "$CLASS_PATH" \
+              org.apache.rocketmq.tools.command.MQAdminStartup "$@" -n "$NAMESRV_ADDR" >> /tmp/answer 2>> /tmp/errors
+          }
+          in_time() { [ "$(date +%s)" -lt "$deadline" ]; }
+          topic=rmq-smoke-test
+          body="smoke-$POD_UID"
+          message=
+          deadline=$(($(date +%s) + TIMEOUT))
+          while in_time; do
+            : > /tmp/answer
+            : > /tmp/errors
+            if [ -z "$message" ]; then
+              mqadmin updateTopic -c "$CLUSTER_NAME" -t "$topic" -r 1 -w 1
+              mqadmin sendMessage -t "$topic" -k "$body" -p "$body"
+              message=$(awk '$3 == "SEND_OK" { print $4 }' /tmp/answer)
+              [ -n "$message" ] && echo "SEND_OK $message"
+            fi
+            if [ -n "$message" ]; then
+              mqadmin queryMsgByUniqueKey -t "$topic" -i "$message"
+              read_back=$(cat "/tmp/rocketmq/msgbodys/$message" 2> /dev/null)
+              [ "$read_back" = "$body" ] && echo "read back $message: $read_back" && exit 0
+            fi
+            sleep 3
+          done
+          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
+          grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
+          exit 1
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_UID
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.uid
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: CLASS_PATH
+          value: "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: CLUSTER_NAME
+          value: DefaultCluster
+        - name: TIMEOUT
+          value: "120"
+        - name: JAVA_TOOL_OPTIONS
+          value: "-Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false"
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /home/rocketmq/rocketmq-5.5.0/conf/tools.yml
+          subPath: tools.yml
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: logs
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt

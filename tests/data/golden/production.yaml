@@ -1,0 +1,2847 @@
+---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-namesrv-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  namesrv.conf: |
+    listenPort=9876
+    needWaitForService=true
+    waitSecondsForService=12
+  rmq.namesrv.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/namesrv.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/namesrv.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-namesrv-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: namesrv
+    port: 9876
+    targetPort: 9876
+    protocol: TCP
+---
+# Source: rmq/templates/namesrv-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  serviceName: rocketmq-namesrv-headless
+  replicas: 3
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: namesrv
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "13dc0dc3539673b6d0ed17983feeaac4"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: namesrv
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      containers:
+      - name: namesrv
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=enforcing"
+        - "-Dtls.test.mode.enable=false"
+        - "-Dtls.server.certPath=/run/tls/tls.crt"
+        - "-Dtls.server.keyPath=/run/tls/tls.key"
+        - "-Dtls.enable=true"
+        - "-Dtls.client.authServer=true"
+        - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.namesrv.NamesrvStartup
+        - "-c"
+        - /etc/rocketmq/namesrv.conf
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: namesrv
+          containerPort: 9876
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: data
+          mountPath: /home/rocketmq/namesrv
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: certificate
+          mountPath: /run/tls
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-namesrv-config
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
+      - name: data
+        emptyDir:
+          sizeLimit: 64Mi
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: certificate
+        secret:
+          secretName: rocketmq-tls
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-controller-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+data:
+  rocketmq-controller-0.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n0
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rocketmq-controller-1.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n1
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rocketmq-controller-2.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n2
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rmq.controller.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/controller.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/controller.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <!-- The liveness probe looks at it: who has miscounted is started anew. -->
+      <appender name="miscounted" class="ch.qos.logback.core.FileAppender">
+        <file>/tmp/miscounted</file>
+        <append>false</append>
+        <encoder>
+          <pattern>%m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="io.openmessaging.storage.dledger.statemachine.StateMachineCaller" level="ERROR">
+        <appender-ref ref="miscounted"/>
+      </logger>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-controller-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: controller
+    port: 9878
+    targetPort: 9878
+    protocol: TCP
+---
+# Source: rmq/templates/controller-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  serviceName: rocketmq-controller-headless
+  replicas: 3
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: controller
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "62ee934a53d481b3614657d8f6a00225"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: controller
+                app.kubernetes.io/instance: rocketmq
+                app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: controller
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      containers:
+      - name: controller
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=enforcing"
+        - "-Dtls.test.mode.enable=false"
+        - "-Dtls.server.certPath=/run/tls/tls.crt"
+        - "-Dtls.server.keyPath=/run/tls/tls.key"
+        - "-Dtls.enable=true"
+        - "-Dtls.client.authServer=true"
+        - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.controller.ControllerStartup
+        - "-c"
+        - "/etc/rocketmq/$(POD_NAME).conf"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: controller
+          containerPort: 9878
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 9878
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - "! grep -qs '^Apply task exception' /tmp/miscounted"
+          periodSeconds: 3
+          timeoutSeconds: 10
+          failureThreshold: 2
+        readinessProbe:
+          tcpSocket:
+            port: 9878
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: certificate
+          mountPath: /run/tls
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-controller-config
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: certificate
+        secret:
+          secretName: rocketmq-tls
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: store
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      volumeMode: Filesystem
+      resources:
+        requests:
+          storage: 1Gi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+data:
+  probe.sh: ""
+  run.sh: ""
+binaryData:
+  rmq-agent.jar: ""
+---
+# Source: rmq/templates/acl-provider.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  rmq-acl.jar: ""
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-broker-config-controller-v2
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+data:
+  rocketmq-broker-0.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rocketmq-broker-1.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rocketmq-broker-2.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rmq.broker.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/broker.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/broker.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  users.yml: |
+    accounts:
+    - accessKey: "orders"
+      secretKey: orders/password
+      admin: false
+      defaultTopicPerm: DENY
+      topicPerms:
+      - "orders=PUB|SUB"
+      defaultGroupPerm: DENY
+      groupPerms:
+      - "orders-readers=SUB"
+  broker.sh: |
+    exec bash /opt/rmq-agent/probe.sh "$@"
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+    rmq.dev/group: "0"
+  ports:
+  - name: broker
+    port: 10911
+    targetPort: 10911
+    protocol: TCP
+  - name: replication
+    port: 10912
+    targetPort: 10912
+    protocol: TCP
+---
+# Source: rmq/templates/broker-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=confirm"
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  serviceName: rocketmq-broker-headless
+  replicas: 3
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+      rmq.dev/mode: controller
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: broker
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+        rmq.dev/group: "0"
+        rmq.dev/mode: controller
+      annotations:
+        kubectl.kubernetes.io/default-container: broker
+        rmq.dev/config-checksum: f20b4b72b0c5324f93951b22ff1cd0e1
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 120
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: broker
+                app.kubernetes.io/instance: rocketmq
+                app.kubernetes.io/name: rocketmq
+                rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: broker
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms1024m"
+        - "-Xmx1024m"
+        - "-XX:MaxDirectMemorySize=768m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=enforcing"
+        - "-Dtls.test.mode.enable=false"
+        - "-Dtls.server.certPath=/run/tls/tls.crt"
+        - "-Dtls.server.keyPath=/run/tls/tls.key"
+        - "-Dtls.enable=true"
+        - "-Dtls.client.authServer=true"
+        - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.broker.BrokerStartup
+        - "-c"
+        - "/run/rocketmq/$(POD_NAME).conf"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: ROCKSDB_SHAREDLIB_DIR
+          value: /tmp
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        ports:
+        - name: broker
+          containerPort: 10911
+          protocol: TCP
+        - name: vip
+          containerPort: 10909
+          protocol: TCP
+        - name: replication
+          containerPort: 10912
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 10911
+          periodSeconds: 2
+          timeoutSeconds: 5
+          failureThreshold: 1800
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - live
+          periodSeconds: 5
+          timeoutSeconds: 60
+          failureThreshold: 2
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - in-sync
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 3
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /opt/rmq-agent/probe.sh
+              - hand-over
+        resources:
+          requests:
+            cpu: 500m
+            memory: 2Gi
+          limits:
+            memory: 3Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: certificate
+          mountPath: /run/tls
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      - name: coordinator
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - watch
+        - ""
+        - "--copy-offsets"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        resources:
+          requests:
+            cpu: 20m
+            memory: 64Mi
+          limits:
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-broker-config-controller-v2
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+          - secret:
+              name: orders-account
+              items:
+              - key: password
+                path: orders/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: certificate
+        secret:
+          secretName: rocketmq-tls
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: store
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      volumeMode: Filesystem
+      resources:
+        requests:
+          storage: 100Gi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-proxy-config-v2
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  rmq-proxy.json: |
+    {
+      "authenticationEnabled": "true",
+      "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider",
+      "authorizationEnabled": "true",
+      "authorizationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthorizationMetadataProvider",
+      "authorizationProvider": "dev.rmq.acl.DenyByDefaultProvider",
+      "authorizationWhitelist": "29,30,31",
+      "enableAclRpcHookForClusterMode": "true",
+      "grpcServerPort": 8081,
+      "grpcShutdownTimeSeconds": 3,
+      "metricsExporterType": "PROM",
+      "metricsPromExporterHost": "0.0.0.0",
+      "metricsPromExporterPort": 5557,
+      "namesrvAddr": "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876",
+      "proxyMode": "CLUSTER",
+      "remotingAccessAddr": "rocketmq-proxy.default.svc.cluster.local",
+      "remotingListenPort": 8080,
+      "rocketMQClusterName": "DefaultCluster",
+      "tlsCertPath": "/run/tls/tls.crt",
+      "tlsCertWatchIntervalMs": 10000,
+      "tlsKeyPath": "/run/tls/tls.key",
+      "tlsTestModeEnable": false,
+      "topicRouteServiceCacheRefreshSeconds": 3,
+      "useEndpointPortFromRequest": true
+    }
+  rmq.proxy.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/proxy.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/proxy.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <logger name="RocketmqProxyWatermark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  proxy.sh: |
+    exec bash /opt/rmq-agent/probe.sh "$@"
+---
+# Source: rmq/templates/proxy-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: grpc
+    port: 8081
+    targetPort: 8081
+    protocol: TCP
+  # The port numbers must match: the proxies advertise the port that they listen on.
+  - name: remoting
+    port: 8080
+    targetPort: 8080
+    protocol: TCP
+---
+# Source: rmq/templates/proxy-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: proxy
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "5de41f11a291d4d44c1d2d16bc528951"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: proxy
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: proxy
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+        matchLabelKeys:
+        - pod-template-hash
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: proxy
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms512m"
+        - "-Xmx512m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=enforcing"
+        - "-Dtls.test.mode.enable=false"
+        - "-Dtls.server.certPath=/run/tls/tls.crt"
+        - "-Dtls.server.keyPath=/run/tls/tls.key"
+        - "-Dtls.enable=true"
+        - "-Dtls.client.authServer=true"
+        - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
+        - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.proxy.ProxyStartup
+        - "-pc"
+        - /run/rocketmq/rmq-proxy.json
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: CLUSTER_NAME
+          value: DefaultCluster
+        - name: REMOTING_PORT
+          value: "8080"
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        ports:
+        - name: grpc
+          containerPort: 8081
+          protocol: TCP
+        - name: remoting
+          containerPort: 8080
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 720
+        livenessProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - ready
+          periodSeconds: 3
+          timeoutSeconds: 5
+          failureThreshold: 3
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sleep
+              - "5"
+        resources:
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: certificate
+          mountPath: /run/tls
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-proxy-config-v2
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: certificate
+        secret:
+          secretName: rocketmq-tls
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/console-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-console
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: http
+    port: 8082
+    targetPort: 8082
+    protocol: TCP
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-console-rmq-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqClient" level="WARN"/>
+      <logger name="RocketmqCommon" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="org.apache.rocketmq.client" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  role-permission.yml: |
+    rolePerms:
+      Normal: []
+  users.properties: |
+    # Only ACL users can log in.
+---
+# Source: rmq/templates/console-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-console
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: console
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: console
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: bc1481a6b4753831a0fdec03c3229a91
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: console
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      containers:
+      - name: console
+        image: apacherocketmq/rocketmq-dashboard:2.1.0
+        imagePullPolicy: IfNotPresent
+        env:
+        - name: TZ
+          value: UTC
+        - name: JAVA_TOOL_OPTIONS
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
+        - name: SERVER_PORT
+          value: "8082"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: ROCKETMQ_CONFIG_NAMESRVADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: ROCKETMQ_CONFIG_NAMESRVADDRS_0
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE
+          value: "*"
+        - name: ROCKETMQ_CONFIG_ISVIPCHANNEL
+          value: "false"
+        - name: ROCKETMQ_CONFIG_DATAPATH
+          value: /tmp/rocketmq-console/data
+        - name: ROCKETMQ_CONFIG_LOGINREQUIRED
+          value: "true"
+        - name: ROCKETMQ_CONFIG_USETLS
+          value: "true"
+        - name: ROCKETMQ_CONFIG_AUTHMODE
+          value: acl
+        - name: ROCKETMQ_CONFIG_ACCESSKEY
+          valueFrom:
+            secretKeyRef:
+              name: rocketmq-admin
+              key: username
+        - name: ROCKETMQ_CONFIG_SECRETKEY
+          valueFrom:
+            secretKeyRef:
+              name: rocketmq-admin
+              key: password
+        - name: LOGGING_CONFIG
+          value: /etc/rmq-config/logback.xml
+        ports:
+        - name: http
+          containerPort: 8082
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 30
+          timeoutSeconds: 10
+          failureThreshold: 5
+        readinessProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: data
+          mountPath: /tmp/rocketmq-console/data
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+        - name: rmq-config
+          mountPath: /etc/rmq-config
+          readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/role-permission.yml
+          subPath: role-permission.yml
+          readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/users.properties
+          subPath: users.properties
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: data
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+      - name: rmq-config
+        configMap:
+          name: rocketmq-console-rmq-config
+          items:
+          - key: logback.xml
+            path: logback.xml
+          - key: role-permission.yml
+            path: role-permission.yml
+          - key: users.properties
+            path: users.properties
+---
+# Source: rmq/templates/metrics-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-metrics
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: metrics
+    port: 5557
+    targetPort: metrics
+    protocol: TCP
+---
+# Source: rmq/templates/pod-monitor.yaml.j2
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: rocketmq
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    release: kube-prometheus-stack
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  podMetricsEndpoints:
+  - port: metrics
+    interval: 30s
+    relabelings:
+    # Adds Pod readiness to `up` as a label. In controller mode, a replica that is out of sync is not ready.
+    - sourceLabels:
+      - __meta_kubernetes_pod_ready
+      targetLabel: ready
+    metricRelabelings:
+    # Drop the label from other metrics, where each readiness change would start a new series.
+    - action: labeldrop
+      regex: ready
+---
+# Source: rmq/templates/prometheus-rule.yaml.j2
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: rocketmq
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    release: kube-prometheus-stack
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  groups:
+  - name: default/rocketmq
+    rules:
+    - alert: RocketMQNotScraped
+      expr: |-
+        absent(up{job="default/rocketmq"} == 1)
+      for: 5m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Prometheus has no metrics from this RocketMQ cluster: it is down or is not being scraped."
+        summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。"
+        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        runbook: "docs/metrics.md, RocketMQNotScraped"
+    - alert: RocketMQNoMaster
+      expr: |-
+        absent(rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq", node_id="rocketmq-broker"}[120s]) > 0)
+        and on () group(up{job="default/rocketmq"})
+      for: 1m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+        broker_group: rocketmq-broker
+      annotations:
+        summary: "Broker group rocketmq-broker has no master: producers cannot send to it."
+        summary_zh: "Broker 组 rocketmq-broker 没有主 Broker：生产者无法向它发送消息。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQNoMaster"
+    - alert: RocketMQCopyMissing
+      expr: |-
+        (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 2
+        and on () group(up{job="default/rocketmq"})
+      for: 2m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+        broker_group: rocketmq-broker
+      annotations:
+        summary: "Broker group rocketmq-broker has at most one in-sync replica: messages are lost if that replica fails."
+        summary_zh: "Broker 组 rocketmq-broker 最多只剩一个同步副本：该副本再故障就会丢失消息。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQCopyMissing"
+    - alert: RocketMQCopyMissing
+      expr: |-
+        (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 3
+        and on () group(up{job="default/rocketmq"})
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+        broker_group: rocketmq-broker
+      annotations:
+        summary: "Only {{ $value }} of 3 replicas in broker group rocketmq-broker are in sync."
+        summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQCopyMissing"
+    - alert: RocketMQSendsRefused
+      expr: |-
+        sum by (node_id) (rate(rocketmq_rpc_latency_milliseconds_count{job="default/rocketmq", request_code=~"send_.*", response_code=~"system_error|system_busy|service_not_available|flush_slave_timeout|slave_not_available|flush_disk_timeout"}[120s]))
+        / sum by (node_id) (rate(rocketmq_rpc_latency_milliseconds_count{job="default/rocketmq", request_code=~"send_.*"}[120s]))
+        > 0.05
+      for: 2m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage }} of send requests."
+        summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQSendsRefused"
+    - alert: RocketMQDiskAlmostFull
+      expr: |-
+        kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}
+        / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"})
+        > 0.85
+      for: 5m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at 90%."
+        summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 90% 时 Broker 不再接收消息。"
+        command: "kubectl -n default exec rocketmq-broker-0 -- df -h /home/rocketmq/store"
+        runbook: "docs/metrics.md, RocketMQDiskAlmostFull"
+    - alert: RocketMQUnconsumedNearDeletion
+      expr: |-
+        max by (consumer_group, topic) (
+          rocketmq_consumer_lag_latency_milliseconds{job="default/rocketmq", is_retry="false", is_system="false"}
+          > on (pod) group_left () 0.71 * max by (pod) (clamp_max(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}, 259200000))
+          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
+          and on (pod) (rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"} > 184032000
+          or resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
+          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
+        ) / 1000
+      for: 1m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQUnconsumedNearDeletion"
+    - alert: RocketMQRetentionShort
+      expr: |-
+        min by (node_id) (
+          rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}
+          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
+          and on (pod) (resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
+          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
+        ) / 1000
+        < 129600
+      for: 1m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "The volumes of broker group {{ $labels.node_id }} are too small for the retention of 72 hours: the oldest message is {{ $value | humanizeDuration }} old."
+        summary_zh: "Broker 组 {{ $labels.node_id }} 的卷容纳不下 72 小时的保留期：最早的消息只保存了 {{ $value | humanizeDuration }}。"
+        command: "kubectl -n default get pvc"
+        runbook: "docs/metrics.md, RocketMQRetentionShort"
+    - alert: RocketMQConsumersBehind
+      expr: |-
+        max by (consumer_group, topic) (
+          rocketmq_consumer_lag_latency_milliseconds{job="default/rocketmq", is_retry="false", is_system="false"}
+          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
+        ) / 1000
+        > 600
+      for: 5m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest unconsumed message is {{ $value | humanizeDuration }} old."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQConsumersBehind"
+    - alert: RocketMQConsumersGone
+      expr: |-
+        max by (consumer_group, topic) (count_over_time(rocketmq_consumer_lag_messages{job="default/rocketmq", is_system="false"}[4200s])) > 20
+        unless on (consumer_group, topic) rocketmq_consumer_lag_messages{job="default/rocketmq", is_system="false"}
+      for: 10m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic {{ $labels.topic }}."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQConsumersGone"
+    - alert: RocketMQProxyFailing
+      expr: |-
+        (count(up{job="default/rocketmq", container="proxy", ready="true"} == 1) or vector(0)) < 2
+        and on () group(up{job="default/rocketmq"})
+      for: 5m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Only {{ $value }} of 2 proxies are ready; the others are down or cannot find a broker."
+        summary_zh: "2 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。"
+        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        runbook: "docs/metrics.md, RocketMQProxyFailing"
+    - alert: RocketMQControllerMissing
+      expr: |-
+        (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3
+        and on () group(up{job="default/rocketmq"})
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Only {{ $value }} of 3 controllers are up: without a quorum, no new master can be elected."
+        summary_zh: "3 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        runbook: "docs/metrics.md, RocketMQControllerMissing"
+---
+# Source: rmq/templates/toolbox-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-toolbox
+  namespace: default
+  labels:
+    app.kubernetes.io/component: toolbox
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: toolbox
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: toolbox
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
+      - name: toolbox
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        workingDir: /home/rocketmq/rocketmq-5.5.0/bin
+        command:
+        - sleep
+        - infinity
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: RMQ_TOOLBOX_BROKER_GROUPS
+          value: "rocketmq-broker=3"
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        - name: JAVA_TOOL_OPTIONS
+          value: "-Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false"
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /home/rocketmq/rocketmq-5.5.0/conf/tools.yml
+          subPath: tools.yml
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: logs
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+---
+# Source: rmq/templates/topics-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-topics-000000
+  namespace: default
+  labels:
+    app.kubernetes.io/component: topics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: topics
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: topics
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - topics
+        - "topic orders 8 NORMAL"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+    ports:
+    - port: 9876
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: controller
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: toolbox
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    ports:
+    - port: 9878
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+    ports:
+    - port: 10911
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10909
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10912
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: partners
+    ports:
+    - port: 8081
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: partners
+    ports:
+    - port: 8080
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-console
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: console
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  policyTypes:
+  - Ingress
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-toolbox
+  namespace: default
+  labels:
+    app.kubernetes.io/component: toolbox
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: toolbox
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  policyTypes:
+  - Ingress
