@@ -8,6 +8,8 @@
 
 #![expect(dead_code, reason = "the checks only have to compile")]
 
+mod command_line;
+
 use std::fmt::Debug;
 use std::marker::PhantomData;
 use std::panic::{RefUnwindSafe, UnwindSafe};

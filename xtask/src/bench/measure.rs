@@ -1,5 +1,6 @@
 //! Measures the CPU time of processes with getrusage. Runs are interleaved, so that load affects all programs equally.
 
+use std::io::Write;
 use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -48,12 +49,37 @@ impl CpuTimeSamples {
 
 /// Runs each subject `run_count` times, round-robin, and returns the samples in the order of the subjects.
 pub fn measure_interleaved(subjects: &[BenchmarkSubject], run_count: usize) -> Result<Vec<CpuTimeSamples>> {
+    interleave(subjects, run_count, measure_cpu_time)
+}
+
+/// Like [`measure_interleaved`], but each program reads `input` from a pipe and writes to a pipe.
+pub fn measure_filters(subjects: &[BenchmarkSubject], run_count: usize, input: &[u8]) -> Result<Vec<CpuTimeSamples>> {
+    interleave(subjects, run_count, |command| measure_filter(command, input))
+}
+
+fn measure_filter(command: &mut Command, input: &[u8]) -> Result<Duration> {
+    let before = child_cpu_time()?;
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
+    let mut stdin = child.stdin.take().context("no standard input")?;
+    let output = std::thread::scope(|scope| {
+        scope.spawn(move || stdin.write_all(input));
+        child.wait_with_output()
+    })?;
+    ensure!(output.status.success() && output.stdout == input, "did not pass its input through: {}", output.status);
+    Ok(child_cpu_time()?.saturating_sub(before))
+}
+
+fn interleave(
+    subjects: &[BenchmarkSubject],
+    run_count: usize,
+    measure: impl Fn(&mut Command) -> Result<Duration>,
+) -> Result<Vec<CpuTimeSamples>> {
     const WARM_UP_ROUNDS: usize = 3;
     const ROUNDS_PER_PROGRESS_LINE: usize = 25;
     let mut samples = vec![Vec::new(); subjects.len()];
     for round in 0..run_count + WARM_UP_ROUNDS {
         for (subject, samples) in subjects.iter().zip(&mut samples) {
-            let cpu = measure_cpu_time(&mut (subject.make_command)()).with_context(|| subject.name.clone())?;
+            let cpu = measure(&mut (subject.make_command)()).with_context(|| subject.name.clone())?;
             if round >= WARM_UP_ROUNDS {
                 samples.push(cpu);
             }

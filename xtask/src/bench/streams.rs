@@ -35,7 +35,7 @@ struct Case {
 
 /// The CPU budget of `rmq post-render`, relative to another program on the same input.
 enum Budget {
-    /// The maximum ratio of the CPU time of `rmq` to that of `cat`.
+    /// The maximum ratio of the CPU time of `rmq` to that of `cat`, with a pipe on both sides, as in Helm.
     MaxRatioToCat(f64),
     /// The minimum ratio of the CPU time of kustomize to that of `rmq`.
     MinKustomizeRatio(f64),
@@ -109,20 +109,20 @@ impl Case {
 
     /// Prints the CPU time of `rmq` and of the baseline program, and returns whether the budget is met.
     fn benchmark_cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
-        let rmq_subject = benchmark_subject(&self.post_render_command(rmq, dir));
-        let (baseline, run_count) = match self.budget {
+        let samples = match self.budget {
             Budget::MaxRatioToCat(_) => {
-                let mut cat = Command::new("cat");
-                cat.arg(dir.join("in.yaml"));
-                (cat, RUN_COUNT)
+                let subjects =
+                    [benchmark_subject(Command::new(rmq).arg("post-render")), benchmark_subject(&Command::new("cat"))];
+                measure::measure_filters(&subjects, RUN_COUNT, &std::fs::read(dir.join("in.yaml"))?)?
             }
             Budget::MinKustomizeRatio(_) => {
-                let mut build = Command::new(kustomize);
-                build.arg("build").arg(dir);
-                (build, KUSTOMIZE_RUN_COUNT)
+                let subjects = [
+                    benchmark_subject(&self.post_render_command(rmq, dir)),
+                    benchmark_subject(Command::new(kustomize).arg("build").arg(dir)),
+                ];
+                measure::measure_interleaved(&subjects, KUSTOMIZE_RUN_COUNT)?
             }
         };
-        let samples = measure::measure_interleaved(&[rmq_subject, benchmark_subject(&baseline)], run_count)?;
         let [rmq_ms, baseline_ms] = [millis(samples[0].median()), millis(samples[1].median())];
         let (ratio, budget, within_budget) = match self.budget {
             Budget::MaxRatioToCat(maximum) => {
