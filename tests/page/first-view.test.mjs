@@ -19,7 +19,7 @@ export const tests = {
       const { page, close } = await open(url, { locale, viewport: { width, height } });
       await waitForResult(page);
       await assertInViewport(page, "kind: ServiceAccount");
-      assert.equal(await page.locator(".strip button").count(), 0, "the opening example has findings");
+      assert.equal(await page.locator(".strip button:not(.info)").count(), 0, "the opening example has warnings");
       assert.equal(await page.locator(".box textarea").isVisible(), width === 1440);
       assert.ok(await page.getByRole("tablist").evaluate((list) => list.scrollWidth <= list.clientWidth), "the tabs do not fit");
       await screenshot(page, `opening-${locale}-${width}`);

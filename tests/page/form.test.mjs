@@ -136,6 +136,16 @@ export const tests = {
     await waitForLines(page, "\nacl:\n  users:\n  - name: orders\n    secret: orders-account\n    rules:\n    - topic: orders\n      allow: pub\n");
   },
 
+  "an allowed client can be added": async (fixtures) => {
+    const page = await openForm(fixtures);
+    await setValues(page, "# my cluster\nversion: 4.9.7 # pinned\n");
+    await expandSection(page, "networkPolicy");
+    await fieldLocator(page, "networkPolicy.clients").getByRole("button", { name: "Add: clients" }).click();
+    await fieldLocator(page, "networkPolicy.clients[0].namespace").getByRole("textbox").fill("shop");
+    await waitForLines(page, "\nnetworkPolicy:\n  clients:\n  - namespace: shop\n");
+    await fixtures.screenshot(page, "form-clients");
+  },
+
   "suggested broker.conf keys depend on the version": async (fixtures) => {
     const page = await openForm(fixtures);
     await expandSection(page, "broker");

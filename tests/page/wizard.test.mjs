@@ -110,7 +110,7 @@ export const tests = {
     await page.keyboard.press("Enter");
     await waitForResult(page);
     const text = await readValues(page);
-    assert.match(text, /type: loadBalancer\n$/);
+    assert.match(text, /type: loadBalancer\n {2}loadBalancer:\n.*\n {4}sourceRanges: .*\n$/);
     await openTab(page, "Connect");
     await page.getByRole("button", { name: "outside Kubernetes", pressed: true }).waitFor();
     await page.goBack();

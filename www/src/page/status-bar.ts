@@ -31,7 +31,7 @@ export class StatusBar {
     this.element = h("footer", { class: "strip" }, this.#counts, h("span", { class: "quiet wide-only" }, context.t("nextFinding")), this.#liveRegion);
   }
 
-  /** Shows the finding counts. If there are no findings, shows `caveat`, if given, instead of "No findings". */
+  /** Shows the finding counts. If there is no error or warning, shows `caveat`, if given. It replaces "No findings". */
   show(findings: readonly Finding[], caveat: MessageKey | null): void {
     const { t } = this.#context;
     const emptyText = t(caveat ?? "noFindings");
@@ -46,6 +46,7 @@ export class StatusBar {
     });
     if (countButtons.length > 0) setChildren(this.#counts, ...countButtons);
     else setChildren(this.#counts, h("span", { class: caveat === null ? "good" : "quiet" }, emptyText));
+    if (caveat !== null && counts[0]?.severity === "info") this.#counts.append(" ", h("span", { class: "quiet" }, emptyText));
     this.element.dataset["errors"] = String(counts.find(({ severity }) => severity === "error")?.count ?? 0);
     const firstError = findings.find((finding) => finding.severity === "error");
     const text = counts.length === 0 ? emptyText : counts.map((entry) => entry.text).join(", ");
