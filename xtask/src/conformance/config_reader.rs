@@ -179,7 +179,7 @@ fn render_command(program: &Path, version: &str) -> Command {
     rmq.args(["--set", &format!("version={version}")]);
     // Older versions have no proxy or built-in metrics.
     let monitoring = ["podMonitor", "alerts", "dashboard"].map(|feature| format!("metrics.{feature}.enabled=false"));
-    rmq.args(["--set", "proxy.enabled=false", "--set", &monitoring.join(",")]);
+    rmq.args(["--set", "proxy.enabled=false,networkPolicy=null", "--set", &monitoring.join(",")]);
     for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
         let is_supported = Version::parse(version).is_some_and(|parsed| parsed >= oldest);
         if !is_supported {

@@ -141,12 +141,13 @@ pub fn compile_e2e_client(version: &str) -> Result<PathBuf> {
     compile_java_classes("rocketmq-driver", "tests/e2e/java", version, &fetch_server_jars(version)?)
 }
 
-/// Returns a command that runs `Probe` of tests/tools/acl with these jars on the class path.
+/// Returns a command that runs `Probe` of tests/tools/acl with these jars and the ACL provider on the class path.
 pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
     let classes = compile_java_classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
     let mut command = Command::new("java");
     command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]);
-    command.arg(std::env::join_paths([classes, jars.join("*")])?).arg("Probe");
+    let provider = process::project_root().join("agent/rmq-acl.jar");
+    command.arg(std::env::join_paths([classes, provider, jars.join("*")])?).arg("Probe");
     Ok(command)
 }
 

@@ -40,7 +40,9 @@ const MIN_THROUGHPUT_RATIO: f64 = 0.97;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for settings in ["version=5.5.0", PROVIDER_ON_5_5_1] {
-        let release = install(harness, "mq", settings, measured)?;
+        // These clients use every thread pool that stores messages, which takes the default amount of direct memory.
+        let memory = "broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
+        let release = install(harness, "mq", &format!("{settings},{memory}"), measured)?;
         check_smoke_test(&release)?;
         let name_servers = release.pod_address("proxy", PROXY_PORT)?.to_string();
         let through_proxy = ClientKind::Authenticated { name_servers, credentials: MIXTURE_USER };

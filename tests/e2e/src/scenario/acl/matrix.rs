@@ -93,7 +93,12 @@ fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Res
     }
     // The name servers and proxies of 5.3.0 to 5.3.2 are not available as jars.
     for settings in ["version=5.3.3", "version=5.4.0", PROVIDER_ON_5_5_1] {
-        let verdicts = collect(harness, settings, measured)?;
+        let mut verdicts = collect(harness, settings, measured)?;
+        if settings == PROVIDER_ON_5_5_1 {
+            // From 5.5.1, RocketMQ checks the requests of lite topic consumers, so users may send them.
+            verdicts.allowed.remove("broker with-rules OWN 200070");
+            verdicts.allowed.remove("broker with-rules OWN 200071");
+        }
         Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed().context(settings))?;
         let mut denied = &expected() & &verdicts.denied;
         denied.retain(|request| request.contains("with-rules OWN") || request.contains("CHECK_RESPONSE"));
