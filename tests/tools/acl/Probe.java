@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.Reader;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.apache.rocketmq.acl.common.AclUtils;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
@@ -24,6 +26,12 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
  * RocketMQ version has to contain both kinds of checks, so they are loaded by reflection.
  */
 public final class Probe {
+    /** The handler of a server without a message store. The ACL provider finds the server in this field. */
+    private static final class ServerHandler extends ChannelInboundHandlerAdapter {
+        final Object this$0 = Proxy.newProxyInstance(Probe.class.getClassLoader(), new Class<?>[] {RemotingServer.class},
+            (server, getProcessorPair, arguments) -> getProcessorPair.getReturnType()
+                .getConstructor(Object.class, Object.class).newInstance(null, null));
+    }
     private static final String PACKAGE = "org.apache.rocketmq.";
     /** Only a label for the requests: nothing connects to it. */
     private static final InetSocketAddress CLIENT = new InetSocketAddress("127.0.0.1", 40000);
@@ -95,7 +103,7 @@ public final class Probe {
         Object authorization = create("broker.auth.pipeline.AuthorizationPipeline", config);
         Method execute = Class.forName(PACKAGE + "remoting.pipeline.RequestPipeline")
             .getMethod("execute", ChannelHandlerContext.class, RemotingCommand.class);
-        ChannelHandlerContext context = new EmbeddedChannel(new ChannelInboundHandlerAdapter()) {
+        ChannelHandlerContext context = new EmbeddedChannel(new ServerHandler()) {
             @Override
             protected SocketAddress remoteAddress0() {
                 return CLIENT;

@@ -1,7 +1,7 @@
 //! Compares the permissions before and after `rmq import`, using the ACL code in RocketMQ's published jars.
 //!
 //! ACL 1.0 reads `plain_acl.yml`. ACL 2.0 reads the files that the init container of a rendered broker writes.
-//! The imported cluster must allow no additional request, except those in [`KNOWN_PERMISSION_GAINS`].
+//! The imported cluster must allow no additional request.
 //! An account may lose a permission only if a warning names the account.
 
 use std::collections::BTreeSet;
@@ -27,8 +27,8 @@ const BROKER_POD_NAME: &str = "rocketmq-broker-0";
 const TOPICS: [&str; 4] = ["orders", "audit", "%DLQ%billing", "later"];
 const CONSUMER_GROUPS: [&str; 3] = ["billing", "readers", "later"];
 
-/// Requests that ACL 1.0 denies and ACL 2.0 allows, regardless of the ACL rules. docs/accounts.md lists them.
-const KNOWN_PERMISSION_GAINS: [&str; 3] = [
+/// Requests that ACL 1.0 denies and that ACL 2.0 would allow without `rmq`'s provider.
+const STOCK_PERMISSION_GAINS: [&str; 3] = [
     "known-gaps pw-known-gaps update-broker config",
     "known-gaps pw-known-gaps update-group readers",
     "known-gaps pw-known-gaps pull %RETRY%readers/billing",
@@ -64,14 +64,7 @@ pub fn run() -> Result<()> {
         let broker_home = work_dir.join(version);
         let warnings = run_rmq_import(&rmq, &work_dir, &broker_home, files)?;
         configure_broker(&rmq, &broker_home, version)?;
-        let mut allowed_after = probe_allowed_requests(version, &work_dir, &broker_home)?;
-        // Each documented gain must still occur. Remove it, because the comparison below rejects any gain.
-        for gap in KNOWN_PERMISSION_GAINS {
-            let was_allowed = allowed_before.iter().any(|(_, allowed)| allowed.contains(gap));
-            let is_gained = allowed_after.contains(gap) && !was_allowed;
-            ensure!(is_gained, "`{gap}` is no gap in {version}: update docs/accounts.md");
-            allowed_after.remove(gap);
-        }
+        let allowed_after = probe_allowed_requests(version, &work_dir, &broker_home)?;
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
         // Accounts that no warning names must keep all their permissions, so enough of them must exist.
         let unwarned = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
@@ -135,7 +128,7 @@ fn generate_requests(accounts: &str) -> String {
         actions.extend(["send", "query", "delete"].map(|action| format!("{action} {topic}")));
         actions.extend(CONSUMER_GROUPS.map(|group| format!("pull {topic}/{group}")));
     }
-    let mut lines = Requests::from(KNOWN_PERMISSION_GAINS.map(|request| format!("{request}\n")));
+    let mut lines = Requests::from(STOCK_PERMISSION_GAINS.map(|request| format!("{request}\n")));
     for (account, password) in all_credentials {
         lines.extend(actions.iter().map(|action| format!("{account} {password} {action}\n")));
         lines.insert(format!("{account} wrong-password send orders\n"));
