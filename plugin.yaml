@@ -5,7 +5,7 @@
 name: rmq
 version: 0.1.0
 usage: Render and lint Kubernetes manifests for RocketMQ
-description: Renders and lints Kubernetes manifests for RocketMQ. It never contacts a cluster.
+description: Renders and lints Kubernetes manifests for RocketMQ. It reads a cluster only with --live.
 platformCommand:
 - os: linux
   command: "$HELM_PLUGIN_DIR/bin/rmq"

@@ -4,16 +4,19 @@ mode: controller
 version: 5.5.0
 
 namesrv:
+  # rmq:ignore RMQ201 one name server saves memory; use three in production
   replicas: 1
   jvm:
     heap: 128Mi
 
 controller:
+  # rmq:ignore RMQ401 one controller saves memory; use three in production
   replicas: 1
   jvm:
     heap: 128Mi
 
 broker:
+  # rmq:ignore RMQ309 there is only one node
   antiAffinity: none
   jvm:
     heap: 256Mi

@@ -48,9 +48,7 @@ fn text_elements(image: &str) -> Vec<(&str, &str)> {
 
 #[test]
 fn every_example_has_a_small_well_formed_diagram() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
-    for entry in std::fs::read_dir(dir).unwrap() {
-        let path = entry.unwrap().path();
+    for path in casebook::example_files().unwrap() {
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
         for image in svg_variants(&diagram_from_values(&text)) {
             let count = |part| image.matches(part).count();

@@ -7,8 +7,9 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// The commands that run and test the project. The README shows each in its own code block.
-const BASIC_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
+/// The commands that run and test the project. They form the README's first code block.
+const BASIC_COMMANDS: [&str; 2] = ["cargo run -- render -f examples/minimal.yaml", "cargo test"];
+const GETTING_STARTED: &str = "docs/getting-started.md";
 
 fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -28,11 +29,13 @@ fn pages_in(dir: &str) -> Vec<PathBuf> {
 
 /// Returns the English and the Chinese path of each translated page.
 fn translated_page_pairs() -> Vec<(PathBuf, PathBuf)> {
-    let readme = (project_root().join("README.md"), project_root().join("README.zh-CN.md"));
+    let readmes = ["", "examples"]
+        .map(|dir| project_root().join(dir))
+        .map(|dir| (dir.join("README.md"), dir.join("README.zh-CN.md")));
     let zh = project_root().join("docs/zh");
     let chinese_pages = ["docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat();
     let with_english = |page: PathBuf| (project_root().join("docs").join(page.strip_prefix(&zh).unwrap()), page);
-    std::iter::once(readme).chain(chinese_pages.into_iter().map(with_english)).collect()
+    readmes.into_iter().chain(chinese_pages.into_iter().map(with_english)).collect()
 }
 
 /// The structure of a page, which must be the same in both languages.
@@ -129,15 +132,13 @@ fn user_pages_exist_in_both_languages() {
 fn the_readme_shows_the_getting_started_commands() {
     for readme in ["README.md", "README.zh-CN.md"] {
         let page = parse_page(&read(&project_root().join(readme)));
-        for command in BASIC_COMMANDS {
-            assert!(page.blocks.iter().any(|(_, lines)| *lines == [command]), "{readme}: {command}");
-        }
+        assert_eq!(page.blocks[0].1, BASIC_COMMANDS, "{readme}");
     }
 }
 
 #[test]
-fn github_ci_runs_the_quick_start_of_the_readme() {
-    let page = parse_page(&read(&project_root().join("README.md")));
+fn github_ci_runs_the_quick_start() {
+    let page = parse_page(&read(&project_root().join(GETTING_STARTED)));
     let quick_start =
         page.blocks.iter().map(|(_, lines)| lines).find(|lines| lines.iter().any(|line| line.contains("smoke-test")));
     let lines: String = quick_start.expect("the quick start").iter().flat_map(|row| ["        ", row, "\n"]).collect();
@@ -176,11 +177,14 @@ fn the_readme_lists_only_tested_versions() {
 }
 
 #[test]
-fn the_readme_lists_every_example() {
-    let readme = read(&project_root().join("README.md"));
-    for entry in std::fs::read_dir(project_root().join("examples")).unwrap() {
-        let name = entry.unwrap().file_name().into_string().unwrap();
-        assert!(readme.contains(&format!("| [examples/{name}](examples/{name}) |")), "{name}");
+fn every_example_is_listed_and_prints_no_warning() {
+    let readme = read(&project_root().join("examples/README.md"));
+    for path in casebook::example_files().unwrap() {
+        let name = path.file_name().unwrap().to_str().unwrap();
+        assert!(readme.contains(&format!("| [{name}]({name}) |")), "{name}");
+        for args in [&["render", "-f", name][..], &["addresses", "-f", name], &["lint", "--deny", "warning", name]] {
+            run_with_file(name, &read(&path), args);
+        }
     }
 }
 
@@ -196,7 +200,7 @@ fn links_to_files_resolve() {
 
 /// Returns the top-level Markdown files and every page of the manual, including the pages for contributors.
 fn all_pages() -> Vec<PathBuf> {
-    let english = [".", "docs", "docs/contributing", "docs/guides", "docs/rules"];
+    let english = [".", "examples", "docs", "docs/contributing", "docs/guides", "docs/rules"];
     english.into_iter().chain(["docs/zh", "docs/zh/guides", "docs/zh/rules"]).flat_map(pages_in).collect()
 }
 
@@ -241,7 +245,7 @@ fn local_link_targets(text: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn documented_commands_succeed() {
-    for (page, min_count) in [("README.md", 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
+    for (page, min_count) in [("README.md", 1), (GETTING_STARTED, 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
         let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
         let _ = std::fs::remove_dir_all(&dir);
         std::fs::create_dir_all(dir.join("examples")).unwrap();
@@ -249,7 +253,7 @@ fn documented_commands_succeed() {
             let path = entry.unwrap().path();
             std::fs::copy(&path, dir.join("examples").join(path.file_name().unwrap())).unwrap();
         }
-        if page != "README.md" {
+        if page != GETTING_STARTED {
             // These pages show independent commands. Values with two groups work for all of them.
             std::fs::copy(project_root().join("examples/two-groups.yaml"), dir.join("values.yaml")).unwrap();
             let corefile = project_root().join("tests/data/coredns/stock/kubeadm.corefile");
@@ -263,7 +267,7 @@ fn documented_commands_succeed() {
         let rmq_commands: Vec<&str> = documented.iter().filter_map(|line| rmq_arguments(line)).collect();
         assert!(rmq_commands.len() >= min_count, "{page} shows {} commands", rmq_commands.len());
         for line in rmq_commands {
-            run_documented_command(&dir, line, page != "README.md");
+            run_documented_command(&dir, line, page != GETTING_STARTED);
         }
     }
 }
@@ -281,7 +285,8 @@ fn every_shell_block_in_a_guide_has_a_marker_comment() {
 
 /// Returns the arguments if the line starts with `rmq` or with the equivalent `cargo run` command.
 fn rmq_arguments(line: &str) -> Option<&str> {
-    line.strip_prefix("rmq ").or(line.strip_prefix("cargo run --release -- "))
+    // `--live` would contact the developer's own cluster.
+    line.strip_prefix("rmq ").or(line.strip_prefix("cargo run -- ")).filter(|args| !args.contains("--live"))
 }
 
 /// Runs `rmq` with `line` up to the first pipe, honouring `> FILE`. `values_file_exists` adds `--force` to `rmq init`.
@@ -346,9 +351,9 @@ fn run_with_file(name: &str, text: &str, args: &[&str]) -> String {
 }
 
 #[test]
-fn the_first_readme_example_matches_the_real_output() {
-    let blocks = parse_page(&read(&project_root().join("README.md"))).blocks;
-    let [(_, values), (_, session), ..] = &blocks[..] else { panic!("too few blocks") };
+fn the_external_clients_example_matches_the_real_output() {
+    let blocks = parse_page(&read(&project_root().join(GETTING_STARTED))).blocks;
+    let [.., (_, values), (_, session)] = &blocks[..] else { panic!("too few blocks") };
     let session = session.join("\n");
     assert_eq!(session.matches("$ kubectl rmq ").count(), 2);
     for call in session.split("$ kubectl rmq ").skip(1) {
@@ -356,7 +361,7 @@ fn the_first_readme_example_matches_the_real_output() {
         let (args, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
         let output = run_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
         let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
-        // The README abbreviates output with `…`. Its excerpts must appear in order, and the last must end the output.
+        // The page abbreviates output with `…`. Its excerpts must appear in order, and the last must end the output.
         let mut rest = output.as_str();
         for excerpt in documented.split('…').map(str::trim) {
             rest = rest.split_once(excerpt).unwrap_or_else(|| panic!("{command} prints no {excerpt}:\n{output}")).1;

@@ -46,7 +46,7 @@ fn sorted_paths(dir: &Path) -> Vec<PathBuf> {
 }
 
 fn render_examples() -> Vec<Example> {
-    let paths = sorted_paths(&project_root().join("examples"));
+    let paths = casebook::example_files().unwrap();
     assert!(!paths.is_empty());
     let example = |path: &PathBuf| {
         let values = std::fs::read_to_string(path).unwrap();

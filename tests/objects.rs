@@ -29,10 +29,8 @@ fn collect_keys(node: &Node, names: &mut Vec<String>) {
 
 #[test]
 fn disabling_fixed_ids_omits_user_and_group_ids() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     let mut pods = 0;
-    for entry in std::fs::read_dir(dir).unwrap() {
-        let path = entry.unwrap().path();
+    for path in casebook::example_files().unwrap() {
         let values = std::fs::read_to_string(&path).unwrap() + "\npodSecurity: {fixedIds: false}\n";
         let smoke_test = expect_manifests(render_only(&values, &["smoke-test".to_owned()]));
         for object in render_valid(&values).objects.iter().chain(&smoke_test.objects) {

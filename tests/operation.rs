@@ -164,11 +164,7 @@ fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
 
 #[test]
 fn documented_smoke_test_steps_delete_stale_jobs_first() {
-    for text in [
-        include_str!("../README.md"),
-        include_str!("../README.zh-CN.md"),
-        include_str!("data/golden/minimal.next-steps.txt"),
-    ] {
+    for text in [include_str!("../docs/getting-started.md"), include_str!("../docs/zh/getting-started.md")] {
         let lines: Vec<&str> = text.lines().collect();
         // The steps are: delete the old Jobs, apply the smoke test, wait for it, and print its log.
         let apply_index = lines.iter().position(|line| line.contains("--only smoke-test")).unwrap();

@@ -15,11 +15,10 @@ use rmq::values::Input;
 
 /// Renders every example, and returns all objects, including the smoke test Jobs.
 fn render_example_objects() -> Vec<Rendered> {
-    let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut objects = Vec::new();
-    for entry in std::fs::read_dir(dir).unwrap() {
+    for path in casebook::example_files().unwrap() {
         let mut sources = Sources::new();
-        let file = sources.add("values.yaml", std::fs::read_to_string(entry.unwrap().path()).unwrap());
+        let file = sources.add("values.yaml", std::fs::read_to_string(path).unwrap());
         let default_components: &[String] = &[];
         for only in [default_components, &["smoke-test".to_owned()]] {
             let release = RequestedRelease::default();

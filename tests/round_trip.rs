@@ -22,10 +22,7 @@ struct Example {
 }
 
 fn load_examples() -> Vec<Example> {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
-    let mut paths: Vec<_> = std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.sort();
-    paths.iter().map(|path| load_example(path)).collect()
+    casebook::example_files().unwrap().iter().map(|path| load_example(path)).collect()
 }
 
 fn load_example(path: &Path) -> Example {

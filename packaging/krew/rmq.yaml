@@ -10,7 +10,7 @@ spec:
     Renders the manifests for an Apache RocketMQ cluster from a short values
     file, with consistent names, ports and addresses for in-cluster and
     external clients. Values are validated against the RocketMQ version.
-    The plugin only prints manifests, and never contacts a cluster.
+    The plugin never changes a cluster, and reads one only with --live.
   caveats: |
     To enable tab completion, add this script to your PATH:
       kubectl rmq completion kubectl > ~/.local/bin/kubectl_complete-rmq

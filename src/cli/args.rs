@@ -24,7 +24,7 @@ const EXIT_FAILURE: u8 = 2;
 /// The exit code if `status` found no problem, but could not complete every check.
 const EXIT_INCONCLUSIVE: u8 = 3;
 
-/// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
+/// kubectl flags that select a cluster. A command without `--live` accepts them only to reject them with a tip.
 const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
 
 /// A subcommand with its parsed arguments, or a usage error.
@@ -32,7 +32,7 @@ type ParsedCommand = Result<(&'static Subcommand, ArgMatches), clap::Error>;
 
 const ROOT_COMMAND: Subcommand = Subcommand {
     name: "rmq",
-    about: "Render Kubernetes manifests for a RocketMQ cluster from a short values file. rmq never connects to a cluster.",
+    about: "Render Kubernetes manifests for a RocketMQ cluster from a short values file. Only --live connects to a cluster.",
     examples: "\
 Examples:
   {program} init values.yaml                    create a values file
@@ -111,7 +111,11 @@ fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     }
     let mut definition = build_clap_command(command, &parent_name, &invocation);
     if command.name != ROOT_COMMAND.name {
-        definition = definition.args(global_args());
+        for arg in global_args() {
+            if definition.get_arguments().all(|own| own.get_id() != arg.get_id()) {
+                definition = definition.arg(arg);
+            }
+        }
     }
     let mut definition = language::translate_help(definition);
     let mut matches = definition.try_get_matches_from_mut(args)?;
@@ -125,8 +129,9 @@ fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
         matches = child;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
-    if let Some(flag) = cluster_flag {
-        let problem = msg!("`--{}` is not supported: rmq never connects to a cluster", flag);
+    let has_live_flag = matches.ids().any(|id| id == "live");
+    if !has_live_flag && let Some(flag) = cluster_flag {
+        let problem = msg!("`--{}` is not supported: this command never connects to a cluster", flag);
         let tip = msg!("tip: pass the flag to kubectl instead: {}", format!("kubectl apply --{flag} VALUE -f -"));
         let message = format!("{}\n\n  {}", language::translate_message(&problem), language::translate_message(&tip));
         return Err(definition.error(ErrorKind::ArgumentConflict, message));

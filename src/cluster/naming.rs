@@ -23,6 +23,8 @@ pub(crate) const AGENT_DIR: &str = "/opt/rmq-agent";
 
 /// The default name of the agent's volume.
 pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
+/// The volume with the toolbox's scripts.
+pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";

@@ -216,6 +216,9 @@ codes! {
     /// The input of `rmq status` is not a complete snapshot, or has a format that this `rmq` release cannot read.
     /// Fix: collect the snapshot again with the script from `rmq status --collector`, and check that command's errors.
     INVALID_SNAPSHOT = 65 "invalid-snapshot";
+    /// `--live` cannot read the running cluster with kubectl, or cannot tell which RocketMQ cluster to read.
+    /// Fix: check that kubectl has access, and select the cluster with `--context`, `-n` and `--name`.
+    CLUSTER_NOT_READ = 66 "cluster-not-read";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{ACL_PROVIDER_VOLUME, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
+use crate::cluster::naming::{ACL_PROVIDER_VOLUME, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, SCRIPTS_VOLUME};
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -29,6 +29,10 @@ pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
     let Some(original_spec) = original.at(&path) else { return };
     let Some(patched_spec) = patched.at_mut(&path) else { return };
+    // Without this volume, the API server would reject the mounts of the toolbox's scripts.
+    if let Some(scripts) = original_spec.items("volumes").iter().find(|volume| name(volume) == Some(SCRIPTS_VOLUME)) {
+        append_if_missing(patched_spec, "volumes", scripts);
+    }
     for default_name in [AGENT_VOLUME, ACL_PROVIDER_VOLUME] {
         // These volumes follow the user's, which can have the same prefix.
         let mut volumes = original_spec.items("volumes").iter();

@@ -12,6 +12,8 @@ mod expand;
 pub mod import;
 mod input_kind;
 mod lint;
+#[cfg(feature = "cli")]
+mod live;
 mod object_size;
 mod patch;
 mod plan;
@@ -21,7 +23,7 @@ mod status;
 mod survey;
 mod survival;
 
-use crate::analysis::lint::check_cluster;
+use crate::analysis::lint::{check_cluster, without_ignored_warnings};
 use crate::cluster::{self, Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg, nearest};
@@ -37,6 +39,8 @@ pub use expand::SENTINEL;
 #[cfg(feature = "cli")]
 pub(crate) use lint::lint_unless_duplicates;
 pub use lint::{LintReport, lint};
+#[cfg(feature = "cli")]
+pub(crate) use live::{no_single_cluster_error, select_live_release};
 pub use plan::{assess, plan};
 #[cfg(feature = "cli")]
 pub(crate) use post_render::post_render_without_report;
@@ -99,9 +103,11 @@ pub struct ImageUse {
 /// assert!(rmq::output::manifest::yaml(&manifests.objects).contains("name: rocketmq-namesrv"));
 /// ```
 pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, only: &[String]) -> Report<Manifests> {
-    cluster(sources, inputs, release).and_then(|cluster| {
-        render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
-    })
+    cluster(sources, inputs, release).and_then(|cluster| render_cluster(cluster, only))
+}
+
+fn render_cluster(cluster: Cluster, only: &[String]) -> Report<Manifests> {
+    render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
 }
 
 /// Returns every image of a cluster.
@@ -145,6 +151,20 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 /// assert_eq!(cluster.groups.len(), 2);
 /// ```
 pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
+    let mut report = cluster_with_all_findings(sources, inputs, release);
+    for input in inputs {
+        if let Input::File(file) = input
+            && !report.diagnostics.is_empty()
+        {
+            report.diagnostics = without_ignored_warnings(sources, *file, &report.diagnostics);
+        }
+    }
+    report.diagnostics.sort();
+    report
+}
+
+/// Like [`cluster()`], but keeps the findings that an `rmq:ignore` comment acknowledges.
+fn cluster_with_all_findings(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let resolved = values::load(sources, inputs).and_then(|loaded| cluster::resolve(&loaded, release));
     let mut checked = resolved.and_then(|cluster| {
         let diagnostics = check_cluster(&cluster);

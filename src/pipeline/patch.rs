@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::agent;
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Role};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
@@ -77,12 +77,19 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
 fn apply_to_object(patch: &Patch, object: &Rendered, tree: PatchedTree, diagnostics: &mut Diagnostics) -> PatchedTree {
     let PatchedTree { before, after: current } = tree;
     let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
-    // Unless a patch names a ConfigMap with a jar, it may change only the metadata of that ConfigMap.
-    if object.is_jar_config_map() && patch.target.name.is_none() {
+    if is_incidental_match(object, &patch.target) {
         return PatchedTree { before, after: agent::with_metadata_of(current, report.value.as_ref()) };
     }
     diagnostics.extend(report.diagnostics);
     PatchedTree { before, after: report.value.unwrap_or(current) }
+}
+
+/// Returns true for a ConfigMap of `rmq`'s own files that a broad target also matches. Only its metadata is patched.
+fn is_incidental_match(object: &Rendered, target: &Target) -> bool {
+    if object.is_jar_config_map() {
+        return target.name.is_none();
+    }
+    object.kind == "ConfigMap" && object.component.role() == Some(Role::Toolbox) && target.kind.is_none()
 }
 
 pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {

@@ -116,34 +116,31 @@ fn to_manifests(
 
 /// Finds a cluster in `file` that matches `requested`, and returns its release name and namespace.
 /// If several clusters match, the one with the default release name is preferred.
+fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {
+    let mut releases = deployed_releases(sources, file);
+    releases.retain(|release| requested.name.is_none() || requested.name == release.name);
+    releases.retain(|release| requested.namespace.is_none() || requested.namespace == release.namespace);
+    let with_default_name =
+        releases.iter().find(|release| release.name.as_deref() == Some(RequestedRelease::DEFAULT_NAME));
+    with_default_name.or(releases.first()).cloned()
+}
+
+/// Returns the release name and namespace of each cluster in `file`.
 ///
 /// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.
-fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {
+pub(super) fn deployed_releases(sources: &Sources, file: SourceId) -> Vec<RequestedRelease> {
     let instance_label_path = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
-    let matches_request =
-        |requested: &Option<String>, actual: &Option<String>| requested.is_none() || requested == actual;
-    let mut first_match = None;
-    let all_documents = documents::split(file, sources.text(file)).ok()?;
+    let mut releases = Vec::new();
+    let all_documents = documents::split(file, sources.text(file)).unwrap_or_default();
     for document in all_documents.iter().filter(|document| document.content().contains("StatefulSet")) {
         let Ok(node) = document.read() else { continue };
         for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == "StatefulSet") {
             let Some(name) = object.node.at(&instance_label_path).and_then(Node::as_str) else { continue };
-            let is_first_broker_group = naming::broker_group(name, 0) == object.identity.name;
-            if !is_first_broker_group {
-                continue;
+            if naming::broker_group(name, 0) == object.identity.name {
+                let namespace = object.identity.namespace;
+                releases.push(RequestedRelease { name: Some(name.to_owned()), namespace, helm_namespace: None });
             }
-            let namespace = object.identity.namespace;
-            let release = RequestedRelease { name: Some(name.to_owned()), namespace, helm_namespace: None };
-            let is_requested = matches_request(&requested.name, &release.name)
-                && matches_request(&requested.namespace, &release.namespace);
-            if !is_requested {
-                continue;
-            }
-            if name == RequestedRelease::DEFAULT_NAME {
-                return Some(release);
-            }
-            first_match.get_or_insert(release);
         }
     }
-    first_match
+    releases
 }

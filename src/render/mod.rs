@@ -25,13 +25,11 @@ pub use objects::{UID, deadline};
 #[doc(hidden)]
 pub use crate::compat::render::*;
 
-/// Returns the pipeline that checks a running cluster with `rmq status`, or `None` if the cluster has no toolbox.
+/// Returns the command that checks a running cluster with `rmq status`, or `None` if the cluster has no toolbox.
 /// `program` is the command that runs `rmq`.
 fn status_command(cluster: &Cluster, program: &str) -> Option<String> {
     cluster.toolbox.as_ref()?;
-    let (namespace, toolbox) = (&cluster.release.namespace, naming::toolbox(&cluster.release.name));
-    let exec = format!("kubectl -n {namespace} exec -i deploy/{toolbox} -- sh");
-    Some(format!("{program} status --collector | {exec} | {program} status -"))
+    Some(format!("{program} status --live -n {} --name {}", cluster.release.namespace, cluster.release.name))
 }
 
 /// The component that an object belongs to.

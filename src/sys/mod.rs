@@ -2,3 +2,5 @@
 
 pub mod atomic_write;
 pub mod closed;
+#[cfg(feature = "cli")]
+pub mod live;

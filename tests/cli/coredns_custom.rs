@@ -76,7 +76,7 @@ fn extract_corefiles(text: &str) -> Vec<String> {
 
 #[test]
 fn the_output_is_valid_yaml_and_contains_valid_corefiles() {
-    for distribution in DISTRIBUTIONS {
+    for distribution in support::sweep::sample(DISTRIBUTIONS) {
         for strategy in ["hosts", "zone", "rewrite"] {
             for args in [&["--strategy", strategy][..], &["--strategy", strategy, "--nodelocaldns"]] {
                 let output = run_custom(distribution, args);

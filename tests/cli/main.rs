@@ -24,6 +24,7 @@ mod io_failures;
 mod lint;
 mod lint_directory;
 mod lint_report;
+mod live;
 mod markers;
 mod mirror;
 mod no_object;

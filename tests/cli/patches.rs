@@ -114,3 +114,15 @@ fn a_secret_in_a_patch_appears_only_in_the_manifests() {
         assert!(!failed.transcript().contains("m4rk3r-s3cr3t") && failed.code == 2, "{}", failed.transcript());
     }
 }
+
+#[test]
+fn patches_of_the_toolbox_pod_leave_its_scripts_working() {
+    for target in ["{component: toolbox}", "{name: rocketmq-toolbox}"] {
+        let volumes = "[{name: logs, emptyDir: {}}, {name: tmp, emptyDir: {}}]";
+        let operation = format!("{{op: replace, path: /spec/template/spec/volumes, value: {volumes}}}");
+        let values = format!("patches: [{{target: {target}, json: [{operation}]}}]");
+        let manifests = rmq(["render", "-f", "-", "--only", "toolbox"]).stdin(values).run().success();
+        assert!(!manifests.contains("sizeLimit"), "{manifests}");
+        assert_eq!(manifests.matches("name: rmq-scripts").count(), 2, "a mount and its volume: {manifests}");
+    }
+}

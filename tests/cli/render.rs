@@ -97,3 +97,11 @@ fn no_message_format_leaks_a_secret() {
         assert!(stderr.contains("RMQ010") && !stderr.contains("hunter2"), "{stderr}");
     }
 }
+
+#[test]
+fn an_ignore_comment_with_a_reason_suppresses_a_warning_but_no_error() {
+    let render = |values: &str| rmq(["render", "-f", "-"]).stdin(values).run();
+    assert_eq!(render("namesrv: {replicas: 1} # rmq:ignore RMQ201 a test cluster").stderr, "");
+    assert!(render("namesrv: {replicas: 1} # rmq:ignore RMQ201").stderr.contains("warning[RMQ201]"));
+    assert!(render("broker: {replicas: 1} # rmq:ignore RMQ404 a test cluster").failure().contains("error[RMQ404]"));
+}

@@ -37,7 +37,7 @@ fn usage_errors_are_short_and_suggest_a_fix() {
 #[test]
 fn kubectl_connection_flags_are_rejected_with_the_reason() {
     assert_snapshot!(rmq(["render", "--context", "prod"]).run().failure(), @r"
-    error: `--context` is not supported: rmq never connects to a cluster
+    error: `--context` is not supported: this command never connects to a cluster
 
       tip: pass the flag to kubectl instead: kubectl apply --context VALUE -f -
 

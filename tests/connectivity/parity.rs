@@ -80,8 +80,8 @@ pub(crate) fn read_example(name: &str) -> String {
 }
 
 fn read_examples() -> Vec<String> {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/examples")).unwrap();
-    let mut examples: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    let mut examples: Vec<String> =
+        casebook::example_files().unwrap().iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
     examples.sort();
     examples
 }
@@ -218,7 +218,7 @@ fn examples_are_reachable_and_agree_with_their_manifests() {
 
 #[test]
 fn values_and_manifests_agree_for_each_override() {
-    for overlay in VALUES_OVERRIDES {
+    for overlay in support::sweep::sample(VALUES_OVERRIDES) {
         let mut renders_in_any_example = false;
         for example in ["minimal", "by-address"] {
             renders_in_any_example |= assert_parity_if_renders(&apply_overrides(&read_example(example), &[overlay]));

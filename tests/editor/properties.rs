@@ -7,10 +7,7 @@ use rmq::yaml::{Node, Value, parse_bool, parse_int};
 
 /// Returns the text of every example, plus one text with CRLF line endings and non-ASCII characters.
 fn example_texts() -> Vec<String> {
-    let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
-    let mut paths: Vec<_> =
-        std::fs::read_dir(dir).expect("examples").map(|entry| entry.expect("an entry").path()).collect();
-    paths.sort();
+    let paths = casebook::example_files().expect("examples");
     let mut texts: Vec<String> = paths.iter().map(|path| std::fs::read_to_string(path).expect("an example")).collect();
     texts.push(
         "# 中文 🚀\r\nnodes:\r\n- {name: 甲, address: 10.0.0.1}\r\nbroker:\r\n  config:\r\n    键: 值\r\n".to_owned(),

@@ -73,8 +73,7 @@ fn each_pass_is_idempotent() {
 
 #[test]
 fn rendered_manifests_need_no_hardening() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
-    for path in std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()) {
+    for path in casebook::example_files().unwrap() {
         let values = indent(&std::fs::read_to_string(&path).unwrap(), 2);
         let spec = if values.trim().is_empty() { "spec: {}\n".to_owned() } else { format!("spec:\n{values}") };
         let head = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq, namespace: prod}\n";

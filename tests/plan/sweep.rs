@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use rmq::analysis::plan::{self, Assessment, Side};
 use rmq::diagnostic::source::Sources;
 use serde_json::Value;
+use support::sweep;
 
 use crate::{assert_golden, read, render, try_render};
 
@@ -66,6 +67,15 @@ fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sy
     lines
 }
 
+/// Compares the harmless mutations with a golden file. Those of a sample must be a non-empty subset.
+fn assert_harmless_lines(path: &str, lines: BTreeSet<String>) {
+    if sweep::is_exhaustive() {
+        return assert_golden(path, &lines.into_iter().collect::<String>());
+    }
+    let golden: BTreeSet<String> = read(path).lines().map(|line| format!("{line}\n")).collect();
+    assert!(!lines.is_empty() && lines.is_subset(&golden), "{path} lacks {:#?}", &lines - &golden);
+}
+
 /// Expands every `{a,b}` in a field path, and replaces the placeholders `[]` and `N` with index 0.
 fn expand_braces(path: &str) -> Vec<String> {
     if let Some((before, rest)) = path.split_once('{')
@@ -94,11 +104,11 @@ fn every_field_of_the_values_gets_a_verdict() {
     // A lower bound, so that the test cannot pass on a table that is mostly unparsed.
     assert!(cases.len() > 250, "{}", cases.len());
     cases.sort();
-    let lines = collect_verdicts(&cases, |chunk| {
+    let lines = collect_verdicts(&sweep::sample(cases), |chunk| {
         let groups = chunk.chunk_by(|(left_base, _), (right_base, _)| left_base == right_base);
         groups.flat_map(list_harmless_settings).collect()
     });
-    assert_golden("tests/data/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
+    assert_harmless_lines("tests/data/plan/harmless-values.txt", lines);
 }
 
 /// Reads the values file with this name from `tests/rules/bases`, or from `examples` if it is not there.
@@ -177,9 +187,10 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };
-        let harmless =
-            collect_verdicts(&cases, |chunk| list_harmless_mutations(&old, chunk.iter().map(to_named_manifests)));
+        let harmless = collect_verdicts(&sweep::sample(cases), |chunk| {
+            list_harmless_mutations(&old, chunk.iter().map(to_named_manifests))
+        });
         lines.extend(harmless);
     }
-    assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
+    assert_harmless_lines("tests/data/plan/harmless-manifests.txt", lines);
 }

@@ -16,7 +16,12 @@ fn changes_match_the_case_file() {
     let file = read(CHANGES_PATH);
     let mut cases = file.split("\n== ");
     let mut regenerated = cases.next().unwrap().to_owned();
+    let sampled = support::sweep::sample(cases.clone());
     for case in cases {
+        if !sampled.contains(&case) {
+            regenerated.extend(["\n== ", case]);
+            continue;
+        }
         let mut lines = case.lines();
         let title = lines.next().unwrap();
         let old = lines.next().unwrap().strip_prefix("- ").unwrap();
@@ -58,7 +63,7 @@ fn ordinary_changes_are_assessed() {
         "broker.groups=2",
     ];
     let mut failures = Vec::new();
-    for (base, change) in bases.iter().flat_map(|base| changes.map(|change| (base, change))) {
+    for (base, change) in support::sweep::sample(bases.iter().flat_map(|base| changes.map(|change| (base, change)))) {
         let rendered = crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}"));
         let result = assess(base, &rendered);
         // A rolling restart stops producers in modes without failover. Any other effect that is worse than minor

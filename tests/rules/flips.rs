@@ -35,7 +35,8 @@ fn every_value_has_an_effect() {
     let listed: BTreeSet<String> = rows.keys().cloned().collect();
     let differences: Vec<_> = leaves.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "leaves without a row, or rows without a leaf: {differences:?}");
-    let failures: Vec<String> = rows.iter().filter_map(|(path, row)| describe_failure(path, row)).collect();
+    let failures: Vec<String> =
+        support::sweep::sample(&rows).into_iter().filter_map(|(path, row)| describe_failure(path, row)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
@@ -47,7 +48,7 @@ fn a_value_without_effect_is_reported() {
     for name in ["minimal", "everything"] {
         let base = read_base_values(name);
         let before = render_with_smoke_test(&base, None);
-        for (path, row) in parse_mutation_table().iter().filter(|(_, row)| !row.is_rejected) {
+        for (path, row) in support::sweep::sample(parse_mutation_table().iter().filter(|(_, row)| !row.is_rejected)) {
             let after = render_with_smoke_test(&base, Some(&set_json_arg(path, row)));
             let has_effect = observable_output(&before) != observable_output(&after);
             if !has_effect && !warns_of_ignored_key(&after, path) {

@@ -47,9 +47,9 @@ const PATCHES: &[(&str, &str)] = &[
     ("namesrv", "{replicas: 3}"),
 ];
 
-/// Returns `(values, rendered manifests)` for the examples, `VALUES_CASES`, `PATCHES` and every `step`-th change in
+/// Returns `(values, rendered manifests)` for the examples, `VALUES_CASES`, `PATCHES` and the changes in
 /// `flips.txt`. Changes that do not render are skipped.
-fn values_with_manifests(step: usize) -> Vec<(String, String)> {
+fn values_with_manifests() -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut valid_values: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
     valid_values.extend(VALUES_CASES.iter().map(|case| (*case).to_owned()));
@@ -60,17 +60,17 @@ fn values_with_manifests(step: usize) -> Vec<(String, String)> {
         }));
     }
     let mut pairs = Vec::new();
-    for values in valid_values {
+    for values in support::sweep::sample(valid_values) {
         let manifests = render_to_yaml(&values).unwrap_or_else(|| panic!("{values}"));
         pairs.push((values, manifests));
     }
-    for (base, set_json) in mutations().into_iter().step_by(step) {
+    for (base, set_json) in support::sweep::sample(mutations()) {
         let Some(values) = apply_set_json(&base, &set_json) else { continue };
         let Some(manifests) = render_to_yaml(&values) else { continue };
         pairs.push((values, manifests));
     }
     // A lower bound, so that the test cannot pass with most cases skipped.
-    assert!(pairs.len() > 50 + 200 / step, "{}", pairs.len());
+    assert!(pairs.len() > if support::sweep::is_exhaustive() { 250 } else { 20 }, "{}", pairs.len());
     pairs
 }
 
@@ -188,12 +188,10 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     differences
 }
 
-/// Checks every 11th change in `flips.txt`. With `RMQ_ALL_CASES` set it checks all of them, which takes minutes.
 #[test]
 fn values_and_their_manifests_get_the_same_findings_and_verdicts() {
-    let step = if std::env::var_os("RMQ_ALL_CASES").is_some() { 1 } else { 11 };
     let mut failures = Vec::new();
-    for (values, manifests) in values_with_manifests(step) {
+    for (values, manifests) in values_with_manifests() {
         let differences = [lint_differences(&values, &manifests), survival_differences(&values, &manifests)].concat();
         if !differences.is_empty() {
             failures.push(format!("{values}\n=> {}\n", differences.join("\n=> ")));

@@ -1,12 +1,12 @@
-// Reads the names and the order of the presets from the tables of examples in README.md and README.zh-CN.md.
+// Reads the names and the order of the presets from the tables in the READMEs of examples/.
 import { readFileSync } from "node:fs";
 
 /** Matches a row of a README's table of examples. Captures the file stem and the description. */
-const ROW = /^\| \[examples\/(.+?)\.yaml\]\([^)]*\) \| (.+?) \|$/gmu;
+const ROW = /^\| \[(.+?)\.yaml\]\([^)]*\) \| (.+?) \|$/gmu;
 
 /** Returns `[file stem, display name]` for each example in a README. */
 function readExampleTable(file) {
-  const text = readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
+  const text = readFileSync(new URL(`../../examples/${file}`, import.meta.url), "utf8");
   return [...text.matchAll(ROW)].map(([, id, name]) => [id, name.charAt(0).toUpperCase() + name.slice(1).replaceAll("`", "")]);
 }
 

@@ -7,10 +7,10 @@
 //! also write the launcher in the same directory.
 
 use std::fs::File;
-use std::hash::Hasher as _;
-use std::io::{ErrorKind, Read, Seek, SeekFrom};
+use std::io::ErrorKind;
 use std::path::Path;
 
+use memmap2::MmapOptions;
 use twox_hash::XxHash3_64;
 use wasmtime::{Engine, Module};
 
@@ -30,8 +30,6 @@ const VERSION_LENGTH: usize = 32;
 const PLATFORM_LENGTH: usize = 32;
 /// The footer's size in bytes: the magic number, version and platform, then the file length and checksum as `u64`s.
 const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 2 * size_of::<u64>();
-/// The number of bytes that `checksum` reads at once. A chunk this small stays in the CPU cache until it is hashed.
-const CHUNK_BYTES: usize = 256 * 1024;
 
 /// Appends the footer to compiled code, and returns the contents of the file.
 pub fn append_footer(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
@@ -40,9 +38,7 @@ pub fn append_footer(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8
     code.extend(pad_field::<VERSION_LENGTH>(version));
     code.extend(pad_field::<PLATFORM_LENGTH>(platform));
     code.extend((length as u64).to_le_bytes());
-    let mut hasher = XxHash3_64::new();
-    hasher.write(&code);
-    code.extend(hasher.finish().to_le_bytes());
+    code.extend(XxHash3_64::oneshot(&code).to_le_bytes());
     code
 }
 
@@ -57,11 +53,11 @@ pub fn platform() -> String {
 ///
 /// The file is missing, corrupt, or built for another version or platform.
 pub fn load(engine: &Engine, path: &Path) -> Result<Module, LaunchError> {
-    let mut file = open(path).map_err(|error| match error.kind() {
+    let file = open(path).map_err(|error| match error.kind() {
         ErrorKind::NotFound => load_error(path, "is missing"),
         _ => load_error(path, &format!("cannot be read: {error}")),
     })?;
-    verify_file(&mut file).map_err(|reason| load_error(path, &reason))?;
+    verify_file(&file).map_err(|reason| load_error(path, &reason))?;
     map_module(engine, file).map_err(|error| {
         load_error(path, &format!("is incompatible with this launcher: {}", format_on_one_line(&error)))
     })
@@ -93,17 +89,14 @@ fn load_error(path: &Path, reason: &str) -> LaunchError {
 }
 
 /// Validates the footer and the checksum. The error completes a sentence about the file, such as "is truncated".
-fn verify_file(file: &mut File) -> Result<(), String> {
-    let unreadable = |error: std::io::Error| format!("cannot be read: {error}");
-    let mut footer = [0; FOOTER_LENGTH];
-    let length = file.seek(SeekFrom::End(0)).map_err(unreadable)?;
-    let start = length.checked_sub(FOOTER_LENGTH as u64).ok_or("is truncated")?;
-    file.seek(SeekFrom::Start(start)).map_err(unreadable)?;
-    file.read_exact(&mut footer).map_err(unreadable)?;
-    let expected = check_footer(&footer, length)?;
-    file.seek(SeekFrom::Start(0)).map_err(unreadable)?;
+#[expect(unsafe_code, reason = "copying the file would take longer than most commands")]
+fn verify_file(file: &File) -> Result<(), String> {
+    // SAFETY: installers replace the file instead of writing to it, which `map_module` relies on as well.
+    let mapped = unsafe { MmapOptions::new().populate().map(file) };
+    let bytes = mapped.map_err(|error| format!("cannot be read: {error}"))?;
+    let expected = check_footer(bytes.last_chunk().ok_or("is truncated")?, bytes.len() as u64)?;
     // The checksum covers everything except its own 8 bytes at the end of the file.
-    if checksum(file.take(length - 8)).map_err(unreadable)? == expected {
+    if XxHash3_64::oneshot(&bytes[..bytes.len() - 8]) == expected {
         Ok(())
     } else {
         Err("is corrupt (checksum mismatch)".to_owned())
@@ -130,19 +123,6 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     }
     // Decode the little-endian `u64`.
     Ok(stored_checksum.iter().rev().fold(0, |decoded, byte| decoded << 8 | u64::from(*byte)))
-}
-
-fn checksum(mut bytes: impl Read) -> std::io::Result<u64> {
-    let mut hasher = XxHash3_64::new();
-    let mut chunk = vec![0; CHUNK_BYTES];
-    loop {
-        match bytes.read(&mut chunk) {
-            Ok(0) => return Ok(hasher.finish()),
-            Ok(length) => hasher.write(chunk.get(..length).unwrap_or_default()),
-            Err(error) if error.kind() == ErrorKind::Interrupted => {}
-            Err(error) => return Err(error),
-        }
-    }
 }
 
 /// Pads a string with NUL bytes, or truncates it, to the length of a footer field.

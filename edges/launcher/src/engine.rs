@@ -12,6 +12,7 @@ pub fn config() -> Config {
     config.epoch_interruption(true);
     // WebAssembly backtraces are never shown, and their address maps would make up an eighth of `rmq.cwasm`.
     config.generate_address_map(false);
+    config.debug_symbols(false);
     config.wasm_backtrace_max_frames(None);
     // Windows requires unwind information.
     config.native_unwind_info(cfg!(windows));

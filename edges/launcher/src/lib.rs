@@ -1,8 +1,8 @@
 //! Runs `rmq.cwasm` in a sandbox that can access only the files named on the command line. `rmq.cwasm` is stored in the
 //! launcher's directory.
 //!
-//! **Invariant:** the accessible paths are derived from the invocation alone, before the guest runs. The guest has no
-//! imports for the network, processes or clocks.
+//! **Invariant:** the accessible paths and the kubectl calls of `--live` are derived from the invocation alone, before
+//! the guest runs. The guest has no imports for the network, processes or clocks.
 
 mod args;
 pub mod artifact;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::lookup::{find_code, nearest_rule_name};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::k8s::documents::{self, Document};
 
 const IGNORE_COMMENT_MARKER: &str = "rmq:ignore";
@@ -56,6 +56,15 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
     }
     let is_kept = |finding: &&Diagnostic| finding_key(finding).is_none_or(|key| is_suppressed.get(&key) != Some(&true));
     findings.iter().filter(is_kept).chain(warnings.iter()).cloned().collect()
+}
+
+/// Applies the ignore directives of a values file for commands other than `lint`.
+///
+/// Errors cannot be ignored. Unused directives are not reported, because `lint` has findings that these commands lack.
+pub(crate) fn without_ignored_warnings(sources: &Sources, file: SourceId, findings: &Diagnostics) -> Diagnostics {
+    let mut kept = apply_ignores(sources, &[file], findings);
+    kept.retain(|finding| finding.severity != Severity::Error && finding.code != code::IGNORE_WITHOUT_EFFECT);
+    findings.iter().filter(|finding| finding.severity == Severity::Error).chain(kept.iter()).cloned().collect()
 }
 
 /// Returns the warning for a directive that suppresses no finding.

@@ -40,6 +40,7 @@ use context::LintContext;
 pub use ignore::apply_ignores;
 #[cfg(feature = "cli")]
 pub(crate) use ignore::unknown_code_warning;
+pub(crate) use ignore::without_ignored_warnings;
 pub(crate) use kind::is_config_map_without_kind;
 pub use kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
 #[cfg(feature = "cli")]

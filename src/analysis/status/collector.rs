@@ -9,6 +9,11 @@ const JAR: &[u8] = include_bytes!("../../../agent/rmq-collector.jar");
 /// The number of bytes that one line of 76 base64 characters encodes.
 const BYTES_PER_LINE: usize = 57;
 
+/// Returns the script for a toolbox Pod, whose environment has all settings.
+pub fn toolbox_script() -> String {
+    script(None, false)
+}
+
 /// Returns the collector's shell script, with the JAR and the options filled in for the `@JAR@` and `@OPTIONS@` lines.
 /// Without `name_servers`, the script reads their addresses from its environment.
 pub(crate) fn script(name_servers: Option<&str>, uses_tls: bool) -> String {

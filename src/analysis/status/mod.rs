@@ -7,7 +7,8 @@
 //! **Invariant:** a check whose facts are missing is unknown, never passed.
 
 #[cfg(feature = "cli")]
-pub(crate) mod collector;
+#[doc(hidden)]
+pub mod collector;
 mod consumers;
 mod failures;
 pub(crate) mod format;

@@ -13,6 +13,7 @@ mod import;
 mod init;
 mod inputs;
 mod lint;
+mod live;
 mod paths;
 mod plan;
 mod post_render;

@@ -5,13 +5,14 @@ use std::path::PathBuf;
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, paths, string_arg};
+use super::{Subcommand, flags, inputs, live, paths, string_arg};
 use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::diagnostic::{Diagnostics, Message};
+use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::output;
 use crate::pipeline;
+use crate::sys::live::Query;
 use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -20,7 +21,7 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     examples: "\
 Examples:
   git show HEAD:values.yaml | {program} plan - values.yaml
-  kubectl get all,configmap,pvc,pdb,networkpolicy -n mq -o yaml | {program} plan - values.yaml
+  {program} plan --live -n mq values.yaml
   {program} plan old.yaml new.yaml --fail-on stop --fail-on-unknown      for CI
 
 Each file can be values, or manifests from any chart. The first output line shows the worst effect and whether any change was not assessed.
@@ -34,10 +35,11 @@ Exit codes: 0 the plan was printed; 1 `--fail-on` or `--fail-on-unknown` was tri
 
 fn define(command: Command) -> Command {
     let input_arg = |name: &'static str, value_name: &'static str, help: &'static str| {
-        paths::mark_input_file(Arg::new(name).value_name(value_name).required(true).help(help))
+        paths::mark_input_file(Arg::new(name).value_name(value_name).help(help))
     };
     let fail_on_help = "Exit with code 1 if any effect has this severity or higher";
     let levels = Severity::ALL.iter().map(|level| PossibleValue::new(flag_value(*level)).alias(level.as_str()));
+    let command = command.args(live::args("Read OLD from the running cluster, with your kubectl"));
     command.args([
         input_arg("old", "OLD", "Current state of the cluster: values or manifests, or - for stdin"),
         input_arg("new", "NEW", "Desired state of the cluster"),
@@ -66,27 +68,42 @@ fn parse_severity(name: &str) -> Option<Severity> {
     Severity::ALL.iter().copied().find(|level| flag_value(*level) == name).or_else(|| Severity::parse(name))
 }
 
-/// Returns a usage error if both inputs are `-`, because stdin can be read only once.
+/// Returns a usage error unless there is exactly one source of OLD, and stdin is read at most once.
 fn validate(matches: &ArgMatches) -> Option<Message> {
+    if !matches.contains_id("old") || matches.get_flag("live") == matches.contains_id("new") {
+        return Some(msg!("pass either two files, OLD and NEW, or `--live` and NEW"));
+    }
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
     let are_both_stdin = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
-    are_both_stdin.then(|| "only one of OLD and NEW can be read from stdin".into())
+    are_both_stdin
+        .then(|| "only one of OLD and NEW can be read from stdin".into())
+        .or_else(|| live::validate(matches, &[]))
 }
 
 /// Compares OLD with NEW and prints the plan. `--fail-on` and `--fail-on-unknown` determine the exit code.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let mut read = |name: &str| {
-        let path = matches.get_one::<PathBuf>(name).cloned().unwrap_or_default();
-        Ok::<Input, Diagnostics>(Input::File(inputs::read_manifests_and_warn(session, &path)?))
+    // A host without files cannot read NEW. It cannot run kubectl either, and that error says what to do.
+    if matches.get_flag("live") && io::no_file_access().is_some() {
+        live::read(matches, session, Query::Objects)?;
+    }
+    // With `--live`, the only file is NEW, although it has the position of OLD.
+    let mut paths: Vec<PathBuf> = ["old", "new"].iter().filter_map(|name| matches.get_one(name).cloned()).collect();
+    let new_path = paths.pop().unwrap_or_default();
+    let old_file = paths.first().map(|path| inputs::read_manifests_and_warn(session, path)).transpose()?;
+    let new = Input::File(inputs::read_manifests_and_warn(session, &new_path)?);
+    let mut release = inputs::requested_release(matches, session);
+    let old = if let Some(file) = old_file {
+        Input::File(file)
+    } else {
+        let objects = live::read(matches, session, Query::Objects)?;
+        release = pipeline::select_live_release(&session.sources, objects, &new, release)?;
+        Input::File(objects)
     };
-    let old = read("old")?;
-    let new = read("new")?;
     session.inputs = vec![old.clone(), new.clone()];
     // Check OLD and NEW separately, so that one empty file is enough for a warning.
     for one_input in session.inputs.chunks(1) {
         inputs::warn_if_all_empty(session, one_input);
     }
-    let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
     let plan = &assessment.plan;
     let fail_on = string_arg(matches, "fail-on").and_then(parse_severity);

@@ -1,10 +1,10 @@
-//! `rmq status`: prints the collector script, or assesses the snapshot that the script printed.
+//! `rmq status`: prints the collector script, or assesses the snapshot that the script prints.
 
 use std::path::PathBuf;
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, paths, string_arg, string_args};
+use super::{Subcommand, flags, live, paths, string_arg, string_args};
 use crate::analysis::lint;
 use crate::analysis::status::{self, Health, collector};
 use crate::cli::emit::{Session, colour_mode};
@@ -13,13 +13,14 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
 use crate::output;
 use crate::pipeline;
+use crate::sys::live::Query;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "status",
-    about: "Check the health of a running cluster, from a snapshot that you collect with kubectl",
+    about: "Check the health of a running cluster, with kubectl or from a snapshot",
     examples: "\
 Examples:
-  {program} status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh | {program} status -
+  {program} status --live -n mq
   {program} status --collector --namesrv 10.0.0.1:9876 | sh > snapshot.json      on any machine with Java
   {program} status snapshot.json -o json
 
@@ -35,8 +36,10 @@ Exit codes: 0 healthy; 1 a problem was found; 2 the input is not a usable snapsh
 fn define(command: Command) -> Command {
     let file = Arg::new("file").value_name("FILE").help("Snapshot file, or - for stdin");
     let namesrv = "Name servers for the collector, separated by `;`. Default: NAMESRV_ADDR where the collector runs";
-    command.args([
+    command.args(live::args("Run the collector in the cluster's toolbox Pod, with your kubectl")).args([
         paths::mark_input_file(file),
+        flags::option("namespace", "NAMESPACE", "With --live: the namespace of the cluster").short('n'),
+        flags::option("name", "NAME", "With --live: the name of the cluster, if the namespace has several"),
         flags::switch("collector", "Print the shell script that collects a snapshot"),
         flags::option("namesrv", "ADDRESSES", namesrv),
         flags::switch("tls", "Make the collector connect with TLS"),
@@ -49,13 +52,14 @@ fn define(command: Command) -> Command {
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let is_given = |name| matches.value_source(name) == Some(clap::parser::ValueSource::CommandLine);
     let is_empty = |addresses: &str| name_servers(addresses).is_empty();
-    if !is_given("collector") && (is_given("namesrv") || is_given("tls")) {
-        Some(msg!("`--namesrv` and `--tls` need `--collector`: rmq never connects to a cluster"))
-    } else if !is_given("collector") && !is_given("file") {
-        Some(msg!(
-            "a snapshot is required: `rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh | rmq \
-             status -`"
-        ))
+    if let Some(error) = live::validate(matches, &["namespace", "name"]) {
+        Some(error)
+    } else if is_given("live") && (is_given("collector") || is_given("file")) {
+        Some(msg!("`--live` collects its own snapshot, and cannot be combined with FILE or `--collector`"))
+    } else if !is_given("collector") && (is_given("namesrv") || is_given("tls")) {
+        Some(msg!("`--namesrv` and `--tls` need `--collector`"))
+    } else if !["live", "collector", "file"].into_iter().any(is_given) {
+        Some(msg!("a snapshot is required: pass `--live` to collect one with kubectl, or pass a FILE"))
     } else if is_given("collector") && ["file", "output", "ignore"].into_iter().any(is_given) {
         Some(msg!("`--collector` prints a script, and cannot be combined with FILE, `-o` or `--ignore`"))
     } else {
@@ -74,16 +78,20 @@ fn name_servers(addresses: &str) -> String {
     split_list(addresses).collect::<Vec<_>>().join(";")
 }
 
-/// Assesses the snapshot in FILE and prints the cluster's health. Without FILE, prints the collector script.
+/// Assesses a snapshot and prints the cluster's health, or prints the collector script.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let Some(path) = matches.get_one::<PathBuf>("file") else {
+    if matches.get_flag("collector") {
         let addresses = string_arg(matches, "namesrv").map(name_servers);
         return io::write_stdout(&collector::script(addresses.as_deref(), matches.get_flag("tls")));
-    };
+    }
     let ignored = ignored_checks(matches)?;
-    let (name, bytes) = io::read(path, &io::SNAPSHOT_LIMITS)?;
-    let (text, _) = documents::decode_any(&name, bytes)?;
-    let snapshot = session.sources.add(name, text);
+    let snapshot = if let Some(path) = matches.get_one::<PathBuf>("file") {
+        let (name, bytes) = io::read(path, &io::SNAPSHOT_LIMITS)?;
+        let (text, _) = documents::decode_any(&name, bytes)?;
+        session.sources.add(name, text)
+    } else {
+        live::read(matches, session, Query::Snapshot)?
+    };
     let status = session.report_to_result(pipeline::status(&session.sources, snapshot, &ignored))?;
     session.has_failing_findings = status.health == Health::Problem;
     session.is_inconclusive = status.health == Health::Unknown;

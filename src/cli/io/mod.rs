@@ -1,6 +1,6 @@
 //! All I/O of the command line: environment variables, standard streams and files.
 //!
-//! The code must also run under WASI, so it uses no subprocesses, no signals, and no terminal API except `is_terminal`.
+//! The code must also run under WASI, so it uses no signals, and no terminal API except `is_terminal`.
 
 mod buffer;
 mod directory;
@@ -21,6 +21,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::i18n::Language;
 use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
+use crate::sys::live;
 
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
@@ -102,6 +103,24 @@ pub(crate) fn is_interactive() -> bool {
 
 pub(crate) fn is_directory(path: &Path) -> bool {
     std::fs::metadata(path).is_ok_and(|metadata| metadata.is_dir())
+}
+
+/// Reads a running cluster with kubectl.
+#[cfg(not(target_family = "wasm"))]
+pub(crate) fn fetch_live(request: &live::Request) -> live::Response {
+    live::fetch(request, crate::analysis::status::collector::toolbox_script)
+}
+
+/// Receives the running cluster's data from the launcher, which derives the same request from the command line.
+#[cfg(target_family = "wasm")]
+pub(crate) fn fetch_live(_: &live::Request) -> live::Response {
+    #[cfg(target_os = "wasi")]
+    if let Some(json) = sandbox::read_to_end(live::GUEST_FD)
+        && let Ok(response) = serde_json::from_slice(&json)
+    {
+        return response;
+    }
+    Err(live::Failure::NoProcesses)
 }
 
 /// Writes to stdout. A broken pipe is not an error.

@@ -1,4 +1,4 @@
-//! Explains I/O errors under WASI. There, a file is accessible only inside a directory that the host has preopened.
+//! I/O that is specific to WASI. There, a file is accessible only inside a directory that the host has preopened.
 
 use std::io::{Error, ErrorKind};
 
@@ -35,4 +35,19 @@ fn preopen_path(descriptor: wasi::Fd) -> Option<String> {
     // SAFETY: the host writes at most `name.len()` bytes.
     unsafe { wasi::fd_prestat_dir_name(descriptor, name.as_mut_ptr(), name.len()) }.ok()?;
     Some(String::from_utf8_lossy(&name).into_owned())
+}
+
+/// Reads a descriptor that the host provides. Returns `None` if the host has no such descriptor.
+#[expect(unsafe_code, reason = "WASI calls take raw pointers")]
+pub(super) fn read_to_end(descriptor: wasi::Fd) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let mut chunk = vec![0; 64 << 10];
+    loop {
+        let buffer = wasi::Iovec { buf: chunk.as_mut_ptr(), buf_len: chunk.len() };
+        // SAFETY: the host writes at most `chunk.len()` bytes, and accepts any number as a descriptor.
+        match unsafe { wasi::fd_read(descriptor, &[buffer]) }.ok()? {
+            0 => return Some(bytes),
+            length => bytes.extend_from_slice(chunk.get(..length)?),
+        }
+    }
 }

@@ -17,7 +17,8 @@ use crate::yaml::{Node, Value};
 /// `tree` is the parsed `input`, used to locate findings in the values.
 pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
     let Report { value, diagnostics: mut findings } =
-        pipeline::render(sources, &[input], &RequestedRelease::default(), &[]);
+        pipeline::cluster_with_all_findings(sources, &[input], &RequestedRelease::default())
+            .and_then(|cluster| pipeline::render_cluster(cluster, &[]));
     let Some(Manifests { objects, cluster }) = value else { return findings };
     let patched = RenderedFindings::new(&objects);
     let unpatched_keys = finding_keys_without_patches(&cluster);

@@ -47,6 +47,18 @@ pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
     step(Phase::Try, SMOKE_TEST_TITLE, &[], text)
 }
 
+/// Returns the step that runs the smoke test in the toolbox, if the cluster has one.
+pub(super) fn toolbox_smoke_test_step(cluster: &Cluster) -> Option<Step> {
+    cluster.toolbox.as_ref()?;
+    let (namespace, toolbox) = (&cluster.release.namespace, naming::toolbox(&cluster.release.name));
+    Some(step(
+        Phase::Try,
+        SMOKE_TEST_TITLE,
+        &[],
+        format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh smoke-test"),
+    ))
+}
+
 /// Returns the step that checks the cluster's health. `program` is the command that runs `rmq`.
 pub(super) fn status_step(cluster: &Cluster, program: &str) -> Option<Step> {
     let description = Localized("Check that the cluster is healthy", "检查集群是否健康");

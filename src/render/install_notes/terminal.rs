@@ -35,7 +35,9 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
     let commands = format!("{}\n{}", invocation.apply, after::rollout_status_commands(cluster));
     let tool_steps = [
         step(Phase::Apply, apply, &[], commands),
-        after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
+        after::toolbox_smoke_test_step(cluster).unwrap_or_else(|| {
+            after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render))
+        }),
     ];
     let mut steps = before::prerequisite_steps(cluster);
     // The render command starts with the program, such as `rmq` or a path to it.

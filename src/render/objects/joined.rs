@@ -4,21 +4,18 @@
 //! read-only and reports when they are drained. A cluster with several broker groups also gets this script.
 
 use super::java::CONFIG_DIR;
-use super::metadata::Metadata;
-use super::network::{self, ConfigMapFile};
+use super::network::ConfigMapFile;
 use super::pod::{self, Env, HelperContainer};
-use super::{Object, agent, credentials};
-use crate::cluster::{Cluster, Role, naming};
-use crate::diagnostic::Diagnostics;
+use super::{agent, credentials, toolbox};
+use crate::cluster::naming::SCRIPTS_VOLUME;
+use crate::cluster::{Cluster, Role};
 use crate::render::Component;
-use crate::render::subtree::mapping;
 use crate::yaml;
 
 /// The name of the script, which is mounted next to `mqadmin`.
 const SCRIPT_NAME: &str = "broker-groups";
 /// A second name for the `broker-groups` script. The alias is mounted only if the cluster joins another cluster.
 const OLD_CLUSTER_ALIAS: &str = "old-cluster";
-const SCRIPTS_VOLUME: &str = "rmq-scripts";
 
 /// Returns an init container that fails if the other cluster already uses the broker's name.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
@@ -48,22 +45,18 @@ pub(super) fn with_joined_env(cluster: &Cluster, env: Env) -> Env {
     if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
 }
 
-/// Returns the ConfigMap with the toolbox's `broker-groups` script, or `None` if the toolbox does not need the script.
-pub(super) fn script_config_map(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
+/// Returns the toolbox's `broker-groups` script, or `None` if the toolbox does not need it.
+pub(super) fn toolbox_script(cluster: &Cluster) -> Option<ConfigMapFile> {
     let run = agent::command(cluster, Role::Toolbox).join(" ");
     // The command needs a large heap, because it reads the metadata of all topics and consumer groups.
     let text =
         format!("RMQ_AGENT_HEAP=${{RMQ_AGENT_HEAP:-{}m}} exec {run} broker-groups \"$@\"\n", agent::LARGE_HEAP_MIB);
-    let file = ConfigMapFile { name: SCRIPT_NAME.to_owned(), text };
-    let name = naming::toolbox(&cluster.release.name);
-    has_broker_groups_script(cluster, Role::Toolbox)
-        .then(|| network::config_map(Metadata::new(cluster, component, name), vec![file]))
+    has_broker_groups_script(cluster, Role::Toolbox).then(|| ConfigMapFile { name: SCRIPT_NAME.to_owned(), text })
 }
 
-/// Returns the volume for the script's ConfigMap.
+/// Returns the volume with the toolbox's scripts, if `broker-groups` is one of them.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let source = mapping([("name", naming::toolbox(&cluster.release.name).into())]);
-    has_broker_groups_script(cluster, role).then(|| mapping([("name", SCRIPTS_VOLUME.into()), ("configMap", source)]))
+    has_broker_groups_script(cluster, role).then(|| toolbox::scripts_volume(cluster))
 }
 
 /// Returns the toolbox's mounts for the script and for its credentials.

@@ -7,7 +7,7 @@ use minijinja::{Value, context};
 use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
-use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, wait_for_dns};
+use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
@@ -56,6 +56,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     // The following volumes and their mounts come last, because users' JSON patches address the other items by index.
     let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let volumes = volumes.chain(acl_provider::volume(cluster, settings.process.role)).chain(tls::ca_volume(cluster));
+    let volumes = volumes.chain(toolbox::smoke_test_volume(cluster, settings.process.role));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
@@ -150,6 +151,7 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
     let mounts = mounts.chain(agent::main_container_mount(cluster, process.role));
     let mounts = mounts.chain(acl_provider::mount(cluster, process.role)).chain(tls::ca_mount(cluster));
+    let mounts = mounts.chain(toolbox::smoke_test_mount(cluster, process.role));
     let pre_stop = match settings.pre_stop.as_slice() {
         [] => yaml::Value::Null,
         command => mapping([("preStop", mapping([("exec", exec_action(command))]))]),

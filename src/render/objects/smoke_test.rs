@@ -1,4 +1,4 @@
-//! The Job that produces and consumes a test message.
+//! The smoke test, which produces and consumes a message: as a Job, and as a script in the toolbox.
 
 use minijinja::context;
 
@@ -6,6 +6,7 @@ use super::java;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::{Object, workload_object};
 use crate::cluster::{Cluster, naming};
+use crate::render::shell_quote;
 
 const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 
@@ -15,6 +16,16 @@ const DEADLINE_MARGIN_SECONDS: u32 = 60;
 /// Returns the Job's `activeDeadlineSeconds`.
 pub fn deadline(cluster: &Cluster) -> u32 {
     cluster.smoke_test.timeout.saturating_add(DEADLINE_MARGIN_SECONDS)
+}
+
+/// Returns the Job's script, preceded by the variables that the toolbox's environment lacks.
+pub(super) fn toolbox_script(cluster: &Cluster) -> String {
+    format!(
+        "POD_UID=$(cat /proc/sys/kernel/random/uuid)\n\
+         CLASS_PATH=\"$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*\"\nCLUSTER_NAME={}\nTIMEOUT={}\n{SCRIPT}",
+        shell_quote(&cluster.cluster_name),
+        cluster.smoke_test.timeout
+    )
 }
 
 /// Returns the Job. `content_hash` is the suffix of its name.

@@ -18,12 +18,23 @@ pub mod faults;
 
 use std::fmt::Write as _;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The marker written after a text that has no final newline, as in a git diff.
 const NO_FINAL_NEWLINE: &str = "\n\\ No newline at end of file";
 /// The shortest run of one character that is written with a repeat count.
 const MIN_RUN_LENGTH: usize = 100;
+
+/// Returns the values files in the repository's `examples` directory, sorted by name.
+pub fn example_files() -> io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for entry in std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples"))? {
+        paths.push(entry?.path());
+    }
+    paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
+    paths.sort();
+    Ok(paths)
+}
 
 /// One test case in a case file: `== NAME`, the input text, `=> ` result lines, and the output text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

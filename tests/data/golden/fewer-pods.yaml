@@ -1060,6 +1060,58 @@ spec:
     targetPort: metrics
     protocol: TCP
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-toolbox
+  namespace: default
+  labels:
+    app.kubernetes.io/component: toolbox
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  smoke-test: |
+    POD_UID=$(cat /proc/sys/kernel/random/uuid)
+    CLASS_PATH="$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*"
+    CLUSTER_NAME=DefaultCluster
+    TIMEOUT=120
+    # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
+    mqadmin() {
+      in_time || return
+      java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
+        "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" -cp "$CLASS_PATH" \
+        org.apache.rocketmq.tools.command.MQAdminStartup "$@" -n "$NAMESRV_ADDR" >> /tmp/answer 2>> /tmp/errors
+    }
+    in_time() { [ "$(date +%s)" -lt "$deadline" ]; }
+    topic=rmq-smoke-test
+    body="smoke-$POD_UID"
+    message=
+    deadline=$(($(date +%s) + TIMEOUT))
+    while in_time; do
+      : > /tmp/answer
+      : > /tmp/errors
+      if [ -z "$message" ]; then
+        mqadmin updateTopic -c "$CLUSTER_NAME" -t "$topic" -r 1 -w 1
+        mqadmin sendMessage -t "$topic" -k "$body" -p "$body"
+        message=$(awk '$3 == "SEND_OK" { print $4 }' /tmp/answer)
+        [ -n "$message" ] && echo "SEND_OK $message"
+      fi
+      if [ -n "$message" ]; then
+        mqadmin queryMsgByUniqueKey -t "$topic" -i "$message"
+        read_back=$(cat "/tmp/rocketmq/msgbodys/$message" 2> /dev/null)
+        [ "$read_back" = "$body" ] && echo "read back $message: $read_back" && exit 0
+      fi
+      sleep 3
+    done
+    if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
+    grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
+    exit 1
+---
 # Source: rmq/templates/toolbox-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -1087,6 +1139,8 @@ spec:
         app.kubernetes.io/component: toolbox
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "62045ca0b2a78fb821ed0563926fb4f9"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1133,6 +1187,10 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-scripts
+          mountPath: /home/rocketmq/rocketmq-5.5.0/bin/smoke-test
+          subPath: smoke-test
+          readOnly: true
       volumes:
       - name: logs
         emptyDir:
@@ -1140,3 +1198,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: rmq-scripts
+        configMap:
+          name: rocketmq-toolbox

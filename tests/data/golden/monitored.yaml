@@ -1647,7 +1647,7 @@ spec:
       annotations:
         summary: "Broker group rocketmq-broker has no master: producers cannot send to it."
         summary_zh: "Broker 组 rocketmq-broker 没有主 Broker：生产者无法向它发送消息。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQNoMaster"
     - alert: RocketMQCopyMissing
       expr: |-
@@ -1662,7 +1662,7 @@ spec:
       annotations:
         summary: "Broker group rocketmq-broker has at most one in-sync replica: messages are lost if that replica fails."
         summary_zh: "Broker 组 rocketmq-broker 最多只剩一个同步副本：该副本再故障就会丢失消息。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQCopyMissing
       expr: |-
@@ -1677,7 +1677,7 @@ spec:
       annotations:
         summary: "Only {{ $value }} of 3 replicas in broker group rocketmq-broker are in sync."
         summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQSendsRefused
       expr: |-
@@ -1692,7 +1692,7 @@ spec:
       annotations:
         summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage }} of send requests."
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQSendsRefused"
     - alert: RocketMQDiskAlmostFull
       expr: |-
@@ -1727,7 +1727,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
         summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQUnconsumedNearDeletion"
     - alert: RocketMQRetentionShort
       expr: |-
@@ -1763,7 +1763,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest unconsumed message is {{ $value | humanizeDuration }} old."
         summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQConsumersBehind"
     - alert: RocketMQConsumersGone
       expr: |-
@@ -1777,7 +1777,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic {{ $labels.topic }}."
         summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQConsumersGone"
     - alert: RocketMQProxyFailing
       expr: |-
@@ -1805,7 +1805,7 @@ spec:
       annotations:
         summary: "Only {{ $value }} of 3 controllers are up: without a quorum, no new master can be elected."
         summary_zh: "3 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。"
-        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
+        command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQControllerMissing"
 ---
 # Source: rmq/templates/config.yaml.j2
@@ -2229,6 +2229,58 @@ data:
       "uid": "rmq-2f102006072501be81f9c36039b6d4de"
     }
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-toolbox
+  namespace: default
+  labels:
+    app.kubernetes.io/component: toolbox
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  smoke-test: |
+    POD_UID=$(cat /proc/sys/kernel/random/uuid)
+    CLASS_PATH="$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*"
+    CLUSTER_NAME=DefaultCluster
+    TIMEOUT=120
+    # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
+    mqadmin() {
+      in_time || return
+      java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
+        "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" -cp "$CLASS_PATH" \
+        org.apache.rocketmq.tools.command.MQAdminStartup "$@" -n "$NAMESRV_ADDR" >> /tmp/answer 2>> /tmp/errors
+    }
+    in_time() { [ "$(date +%s)" -lt "$deadline" ]; }
+    topic=rmq-smoke-test
+    body="smoke-$POD_UID"
+    message=
+    deadline=$(($(date +%s) + TIMEOUT))
+    while in_time; do
+      : > /tmp/answer
+      : > /tmp/errors
+      if [ -z "$message" ]; then
+        mqadmin updateTopic -c "$CLUSTER_NAME" -t "$topic" -r 1 -w 1
+        mqadmin sendMessage -t "$topic" -k "$body" -p "$body"
+        message=$(awk '$3 == "SEND_OK" { print $4 }' /tmp/answer)
+        [ -n "$message" ] && echo "SEND_OK $message"
+      fi
+      if [ -n "$message" ]; then
+        mqadmin queryMsgByUniqueKey -t "$topic" -i "$message"
+        read_back=$(cat "/tmp/rocketmq/msgbodys/$message" 2> /dev/null)
+        [ "$read_back" = "$body" ] && echo "read back $message: $read_back" && exit 0
+      fi
+      sleep 3
+    done
+    if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
+    grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
+    exit 1
+---
 # Source: rmq/templates/toolbox-deployment.yaml.j2
 apiVersion: apps/v1
 kind: Deployment
@@ -2256,6 +2308,8 @@ spec:
         app.kubernetes.io/component: toolbox
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "62045ca0b2a78fb821ed0563926fb4f9"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -2302,6 +2356,10 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-scripts
+          mountPath: /home/rocketmq/rocketmq-5.5.0/bin/smoke-test
+          subPath: smoke-test
+          readOnly: true
       volumes:
       - name: logs
         emptyDir:
@@ -2309,3 +2367,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: rmq-scripts
+        configMap:
+          name: rocketmq-toolbox

@@ -1122,6 +1122,42 @@ metadata:
 data:
   broker-groups: |
     RMQ_AGENT_HEAP=${RMQ_AGENT_HEAP:-256m} exec bash /opt/rmq-agent/run.sh broker-groups "$@"
+  smoke-test: |
+    POD_UID=$(cat /proc/sys/kernel/random/uuid)
+    CLASS_PATH="$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*"
+    CLUSTER_NAME=DefaultCluster
+    TIMEOUT=120
+    # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
+    mqadmin() {
+      in_time || return
+      java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
+        "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" -cp "$CLASS_PATH" \
+        org.apache.rocketmq.tools.command.MQAdminStartup "$@" -n "$NAMESRV_ADDR" >> /tmp/answer 2>> /tmp/errors
+    }
+    in_time() { [ "$(date +%s)" -lt "$deadline" ]; }
+    topic=rmq-smoke-test
+    body="smoke-$POD_UID"
+    message=
+    deadline=$(($(date +%s) + TIMEOUT))
+    while in_time; do
+      : > /tmp/answer
+      : > /tmp/errors
+      if [ -z "$message" ]; then
+        mqadmin updateTopic -c "$CLUSTER_NAME" -t "$topic" -r 1 -w 1
+        mqadmin sendMessage -t "$topic" -k "$body" -p "$body"
+        message=$(awk '$3 == "SEND_OK" { print $4 }' /tmp/answer)
+        [ -n "$message" ] && echo "SEND_OK $message"
+      fi
+      if [ -n "$message" ]; then
+        mqadmin queryMsgByUniqueKey -t "$topic" -i "$message"
+        read_back=$(cat "/tmp/rocketmq/msgbodys/$message" 2> /dev/null)
+        [ "$read_back" = "$body" ] && echo "read back $message: $read_back" && exit 0
+      fi
+      sleep 3
+    done
+    if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
+    grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
+    exit 1
 ---
 # Source: rmq/templates/toolbox-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1150,6 +1186,8 @@ spec:
         app.kubernetes.io/component: toolbox
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: c59ea6915f6279eb5c5fd6269c40839c
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1202,6 +1240,10 @@ spec:
           readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-scripts
+          mountPath: /home/rocketmq/rocketmq-5.5.0/bin/smoke-test
+          subPath: smoke-test
           readOnly: true
       volumes:
       - name: logs

@@ -57,10 +57,18 @@ fn main() -> ExitCode {
     })
 }
 
+fn select_scenarios(options: &Options) -> Result<Vec<&'static scenario::Scenario>> {
+    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
+    Ok(match options.shard {
+        Some(shard) => shard.select(scenarios),
+        None => scenarios,
+    })
+}
+
 /// Handles `--list` and `--tools`; otherwise starts the run in the sandbox.
 fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
     let options = Options::parse(args)?;
-    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
+    let scenarios = select_scenarios(&options)?;
     match options.list {
         None => {
             // Build the Go producers now: inside the sandbox, there is no network from which to download Go modules.
@@ -70,7 +78,8 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
             return sandbox::enter(args);
         }
         Some(ListMode::Scenarios) => {
-            let listed = if options.scenarios.is_empty() { scenario::ALL } else { &scenarios };
+            let listed =
+                if options.scenarios.is_empty() && options.shard.is_none() { scenario::ALL } else { &scenarios };
             for scenario in listed {
                 println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.description);
             }
@@ -96,7 +105,7 @@ fn run_in_sandbox(args: &[String]) -> Result<ExitCode> {
     let tools = tools::Tools::from_environment()?;
     let scratch = sandbox::ScratchDir::new()?;
     let options = Options::parse(args)?;
-    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
+    let scenarios = select_scenarios(&options)?;
     let failure_logs = tools.project.join("target/e2e");
     let logs = options.logs.clone().unwrap_or_else(|| scratch.path("logs"));
     progress::log_progress("starting the control plane, three nodes and DNS");

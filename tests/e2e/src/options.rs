@@ -8,7 +8,7 @@ use crate::node::NodeMode;
 
 /// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
 const USAGE_FLAGS: &str =
-    "[--all] [--real] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
+    "[--all] [--real] [--shard I/N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
 /// The parsed command line.
@@ -18,6 +18,8 @@ pub struct Options {
     pub scenarios: Vec<String>,
     /// `--all`: also run the scenarios that are skipped by default (`RunTier::All`).
     pub all: bool,
+    /// Run only a part of the selected scenarios.
+    pub shard: Option<Shard>,
     /// Whether to use real or simulated nodes. Naming a scenario that needs real nodes also selects real nodes.
     pub nodes: NodeMode,
     /// Keep the cluster running after the last scenario, until the process is killed.
@@ -29,6 +31,25 @@ pub struct Options {
     pub inputs: ScenarioInputs,
     /// The file for the JSON report.
     pub json: Option<PathBuf>,
+}
+
+/// `--shard I/N`: every Nth scenario, starting with number I. Slow scenarios are adjacent, so this spreads them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shard {
+    number: usize,
+    count: usize,
+}
+
+impl Shard {
+    fn parse(text: &str) -> Option<Self> {
+        let (number, count) = text.split_once('/')?;
+        let (number, count) = (number.parse().ok()?, count.parse().ok()?);
+        (1..=count).contains(&number).then_some(Self { number, count })
+    }
+
+    pub fn select<T>(self, scenarios: Vec<T>) -> Vec<T> {
+        scenarios.into_iter().skip(self.number - 1).step_by(self.count).collect()
+    }
 }
 
 /// What to list instead of running scenarios.
@@ -72,6 +93,10 @@ impl Options {
             match argument.as_str() {
                 "--all" => options.all = true,
                 "--real" => options.nodes = NodeMode::Real,
+                "--shard" => {
+                    let shard = arguments.next().and_then(|text| Shard::parse(text));
+                    options.shard = Some(shard.context("--shard takes I/N, with I from 1 to N")?);
+                }
                 "--keep" => options.keep = true,
                 "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,
                 "--list" => options.list = Some(ListMode::Scenarios),
@@ -109,6 +134,13 @@ mod tests {
         assert_eq!(options.scenarios, ["boot", "outside"]);
         assert!(options.all && !options.keep);
         assert_eq!(options.logs, Some(PathBuf::from("out")));
+    }
+
+    #[test]
+    fn each_scenario_is_in_exactly_one_shard() {
+        let select = |shard| parse(&["--shard", shard]).unwrap().shard.unwrap().select(vec![1, 2, 3, 4]);
+        assert_eq!(["1/3", "2/3", "3/3"].map(select), [vec![1, 4], vec![2], vec![3]]);
+        assert!(["0/3", "4/3", "1/0", "1"].iter().all(|shard| parse(&["--shard", shard]).is_err()));
     }
 
     #[test]

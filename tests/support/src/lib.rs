@@ -12,6 +12,7 @@ mod invocation;
 mod normalize;
 pub mod post_render;
 pub mod render;
+pub mod sweep;
 mod temp_dir;
 pub mod yaml_oracle;
 

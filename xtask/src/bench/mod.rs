@@ -30,12 +30,15 @@ const MIN_HELM_RATIO: f64 = 20.0;
 const MIN_HELM_RATIO_SANDBOXED: f64 = 10.0;
 /// The maximum ratio of the CPU time of `rmq render` to that of an empty process.
 const MAX_EMPTY_PROCESS_RATIO: f64 = 2.2;
+/// The maximum ratio of the CPU time of the plugin from `cargo xtask install` to that of `rmq` from `cargo install`.
+const MAX_INSTALLED_PLUGIN_RATIO: f64 = 3.0;
 
 /// Builds the programs and prints the measurements. Fails if a budget is missed.
 pub fn run(args: &[String]) -> Result<()> {
     let run_count = match args {
         [flag, rest @ ..] if flag == measure::PEAK_MEMORY_FLAG => return measure::print_peak_memory(rest),
         [flag] if flag == "--page" => return page::run_benchmark().and_then(ensure_budgets_met),
+        [flag] if flag == "--installed" => return benchmark_installed_plugin().and_then(ensure_budgets_met),
         [flag] if flag == "--lint" => return lint::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--growth" => return growth::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--plan" => return plan::run_benchmark().and_then(ensure_budgets_met),
@@ -49,6 +52,7 @@ pub fn run(args: &[String]) -> Result<()> {
         _ => bail!("unknown arguments; `cargo xtask help` lists those of `bench`"),
     };
     let mut within_budget = benchmark_render_cpu(run_count)?;
+    within_budget &= benchmark_installed_plugin()?;
     within_budget &= benchmark_post_render()?;
     within_budget &= growth::run_benchmark()?;
     within_budget &= plan::run_benchmark()?;
@@ -65,6 +69,24 @@ fn benchmark_post_render() -> Result<bool> {
     let is_fast_enough = streams::run_benchmark()?;
     let scales_linearly = scale::run_benchmark()?;
     Ok(is_fast_enough && scales_linearly)
+}
+
+/// Compares `render` in the two builds that users install from source, and returns whether the budget is met.
+fn benchmark_installed_plugin() -> Result<bool> {
+    let native = build::native_binary("rmq", Profile::Release)?;
+    let plugin = launcher::build(Profile::Dev)?.join(launcher::KUBECTL_PLUGIN_NAME);
+    let subjects = [
+        benchmark_subject("native".to_owned(), move || render_command(&native))?,
+        benchmark_subject("plugin".to_owned(), move || render_command(&plugin))?,
+    ];
+    let samples = measure::measure_interleaved(&subjects, DEFAULT_RUN_COUNT)?;
+    let (native, plugin) = (millis(samples[0].median()), millis(samples[1].median()));
+    let ratio = plugin / native;
+    println!(
+        "\nCPU of `render`, median of {DEFAULT_RUN_COUNT}: installed plugin {plugin:.2} ms, native {native:.2} ms"
+    );
+    println!("ratio {ratio:.2}, budget at most {MAX_INSTALLED_PLUGIN_RATIO}");
+    Ok(ratio <= MAX_INSTALLED_PLUGIN_RATIO)
 }
 
 fn ensure_budgets_met(within_budget: bool) -> Result<()> {

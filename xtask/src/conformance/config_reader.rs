@@ -135,13 +135,7 @@ fn read_stress_case() -> Result<Case> {
 }
 
 fn read_example_cases() -> Result<Vec<Case>> {
-    let dir = process::project_root().join("examples");
-    let entries = std::fs::read_dir(&dir)?.collect::<Result<Vec<_>, _>>()?;
-    let mut paths: Vec<PathBuf> = entries.iter().map(std::fs::DirEntry::path).collect();
-    paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
-    paths.sort();
-    ensure!(!paths.is_empty(), "{} has no values files", dir.display());
-    paths.iter().map(|path| Case::read(path)).collect()
+    casebook::example_files()?.iter().map(|path| Case::read(path)).collect()
 }
 
 /// Returns the `broker.config` of a values file.

@@ -150,7 +150,12 @@ impl Exports {
 /// Releases use [`Profile::Web`], because the module's size determines how fast the web UI loads.
 pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
     let profile = profile.for_web_module();
-    let features: &[&str] = if exports == Exports::Initial { &["--no-default-features"] } else { &[] };
+    let features: &[&str] = match exports {
+        Exports::All => &[],
+        Exports::Initial if profile == Profile::Web => &["--no-default-features"],
+        // Only a release needs the smallest first download. Other builds compile the library once for both modules.
+        Exports::Initial => &["--no-default-features", "--features", "rmq/chinese,rmq/docs"],
+    };
     build(&[&["--package", "rmq-web", "--target", "wasm32-unknown-unknown"], features].concat(), profile)?;
     let module = target().join("wasm32-unknown-unknown").join(profile.dir()).join("rmq_web.wasm");
     // Copy the module, because cargo builds both `Exports` variants to the same path. Keep the file name, because

@@ -1,5 +1,6 @@
 //! `cargo xtask test` and `cargo xtask prove`: run named steps, continue after failures, and print a summary.
 
+mod features;
 mod rust;
 mod steps;
 mod summary;
@@ -148,6 +149,18 @@ mod tests {
                 step.name
             );
         }
+    }
+
+    #[test]
+    fn the_scheduled_workflow_runs_the_steps_that_ci_omits() {
+        let workflow = include_str!("../../../.github/workflows/scheduled.yml");
+        let runs = workflow.lines().filter_map(|line| line.trim().strip_prefix("- prove "));
+        let scheduled: Vec<&str> = runs.flat_map(str::split_whitespace).collect();
+        selected_step_names(&[], &scheduled).unwrap();
+        let mut missing = selected_step_names(&[Suite::ProveAll], &[]).unwrap();
+        missing.retain(|step| !scheduled.contains(step));
+        // .ci/run calls `cargo test` itself, and the workflow runs the scenarios in shards.
+        assert_eq!(missing, ["rmq", "e2e-all"]);
     }
 
     #[test]

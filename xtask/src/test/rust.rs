@@ -12,10 +12,8 @@ pub fn check_formatting() -> Result<()> {
 /// Runs clippy on the workspace, and on the WebAssembly builds with their own targets and features.
 pub fn run_clippy() -> Result<()> {
     run_cargo("clippy --workspace --all-targets -- -D warnings")?;
-    run_cargo("clippy --package rmq --lib --no-default-features -- -D warnings")?;
-    run_cargo("clippy --package rmq --bin rmq --target wasm32-wasip1 -- -D warnings")?;
-    run_cargo("clippy --package rmq-helm-wasm --target wasm32-wasip1 -- -D warnings")?;
-    run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown -- -D warnings")?;
+    run_cargo("clippy --package rmq --package rmq-helm-wasm --target wasm32-wasip1 -- -D warnings")?;
+    // This also covers the library without its default features.
     run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
 }
 
@@ -29,15 +27,14 @@ pub fn check_docs() -> Result<()> {
 
 /// Runs the tests of `rmq` itself.
 pub fn test_rmq_package() -> Result<()> {
-    run_cargo("test --package rmq --no-fail-fast")
+    process::run(cargo().args(["test", "--no-fail-fast"]).env("RMQ_SWEEP", "all"))
 }
 
-/// Tests the packages other than `rmq`. Then builds the library without default features, as the front ends do.
+/// Tests the packages other than `rmq`.
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_other_packages() -> Result<()> {
-    run_cargo("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")?;
-    run_cargo("build --package rmq --lib --no-default-features")
+    run_cargo("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")
 }
 
 fn run_cargo(args: &str) -> Result<()> {

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 
-use super::{rust, workflows};
+use super::{features, rust, workflows};
 use crate::conformance::{
     clients, config_reader, helm_chart, helm_plugins, helm_values, import_acl, kubectl_plugin, kustomize, parity,
     patches,
@@ -56,7 +56,7 @@ const PLUGIN_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, No
 pub const STEPS: &[Step] = &[
     step("fmt", Test, "every file is formatted", RUST, rust::check_formatting),
     step("codegen", Test, "the generated files are up to date", RUST, || codegen::run(&["--check".to_owned()])),
-    step("rmq", Test, "rules, manifests, YAML, Corefiles and the command line: `cargo test` of rmq itself", RUST, rust::test_rmq_package),
+    step("rmq", ProveAll, "`cargo test` of rmq itself, with whole sweeps", RUST, rust::test_rmq_package),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
         .with_prefetch(|| go::ensure_installed("helm", go::HELM_4_PACKAGE, BuildMode::Unoptimised).map(drop)),
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds),
@@ -65,6 +65,7 @@ pub const STEPS: &[Step] = &[
     step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::run_scenarios(&["master-killed"]))
         .with_prefetch(e2e::fetch_tools),
 
+    step("features", Prove, "all packages share one build of the library", RUST, features::check),
     step("clippy", Prove, "clippy reports no warnings on any target", RUST, rust::run_clippy),
     step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::check_docs),
     step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_other_packages),
@@ -79,7 +80,7 @@ pub const STEPS: &[Step] = &[
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
     step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
-    step("page", Prove, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
+    step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
     step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
     step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
     step("launcher", Prove, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
@@ -89,7 +90,7 @@ pub const STEPS: &[Step] = &[
     step("helm-values", Prove, "values merge as in Helm 3 and 4", RUST_AND_GO, helm_values::run),
     step("helm-plugins", Prove, "the plugin packages work in Helm 3 and 4 as documented", PLUGIN_PREREQUISITES, helm_plugins::run),
     step("install", Prove, "`cargo xtask install` installs working WebAssembly plugins for kubectl, Helm 3 and Helm 4", RUST_AND_GO, helm_plugins::install::run),
-    step("install-from-git", Prove, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::check_install_from_git),
+    step("install-from-git", ProveAll, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::check_install_from_git),
     step("helm-plugins-dist", ProveAll, "like `helm-plugins`, with the release packages", PLUGIN_PREREQUISITES, helm_plugins::run_on_release_build),
     step("releases", ProveAll, "the release packages run on their platforms, and install as documented", dist::check::PREREQUISITES, dist::check::run),
     step("helm-chart", ProveQuick, "the chart works in Helm 3 and 4, and passes every value to rmq", RUST_AND_GO, helm_chart::run),
@@ -98,9 +99,9 @@ pub const STEPS: &[Step] = &[
     step("kustomize", Prove, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
     step("clients", Prove, "every program that `rmq client` prints compiles", &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm], clients::run),
-    step("page-applied", Prove, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
-    step("e2e", ProveQuick, "real clusters work with injected faults, external clients, CoreDNS and Helm", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
-    step("real-nodes", Prove, "on a real kubelet and Java 8: the README's commands, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
+    step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
+    step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, ACL, a network partition and an upgrade", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
+    step("real-nodes", Prove, "on a real kubelet and Java 8: the getting-started page, `--live`, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
     step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),
 ];

@@ -38,7 +38,7 @@ pub fn run(args: &[String]) -> Result<()> {
         Prerequisite::Npm,
     ])?;
     match args {
-        [] => build(Profile::Release).map(|paths| print_output_paths(&paths)),
+        [] => build(Profile::Dev).map(|paths| print_output_paths(&paths)),
         [flag] if flag == "dist" => build(Profile::Dist).map(|paths| print_output_paths(&paths)),
         [flag] if flag == "--serve" => serve::run("5173"),
         [flag, port] if flag == "--serve" => serve::run(port),
@@ -108,6 +108,7 @@ fn input_digest(profile: Profile, modules: &[Module]) -> Result<String> {
     let mut files = Vec::new();
     collect_files(&npm::web_ui_dir(), &mut files)?;
     collect_files(&process::project_root().join("charts/rocketmq"), &mut files)?;
+    collect_files(&process::project_root().join("examples"), &mut files)?;
     files.sort();
     let mut hash = Sha256::new_with_prefix(profile.name());
     for file in modules.iter().map(|(_, module)| module).chain(&files) {

@@ -66,5 +66,5 @@ fn update_newest_mtime(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()
 }
 
 fn rebuild_web_modules() -> Result<()> {
-    super::write_bindings(Profile::Release, &super::build_modules(Profile::Release)?)
+    super::write_bindings(Profile::Dev, &super::build_modules(Profile::Dev)?)
 }

@@ -1,9 +1,11 @@
-//! Finds the file arguments on a command line, and the permissions that each one needs.
+//! Finds what a command line allows the guest to access: its file arguments, and the cluster of `--live`.
 //!
 //! A test in `rmq` generates the argument table (list.txt) from the CLI grammar, so the table cannot drift from it.
 
+use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
 
+use rmq::sys::live::{Query, Request};
 use rmq::values::schema::set;
 
 use crate::Invocation;
@@ -52,9 +54,7 @@ pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
 
 /// Returns the paths in the arguments and environment variables of an invocation.
 pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
-    let mut scanner = Scanner { command: String::new(), positional_count: 0, last_positional: None, paths: Vec::new() };
-    let args_after_program_name = invocation.args.get(1..).unwrap_or_default();
-    scanner.scan(args_after_program_name);
+    let mut scanner = Scanner::from_invocation(invocation);
     scanner.scan_last_positional();
     for (name, value) in &invocation.environment {
         // The argument table lists an environment variable as `$NAME`.
@@ -66,6 +66,17 @@ pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
         }
     }
     scanner.paths
+}
+
+/// Returns the request of `status --live` or `plan --live`, or `None` for any other invocation.
+pub(crate) fn live_request(invocation: &Invocation) -> Option<Request> {
+    let scanner = Scanner::from_invocation(invocation);
+    let query = match scanner.command.as_str() {
+        "status" if scanner.is_live => Query::Snapshot,
+        "plan" if scanner.is_live => Query::Objects,
+        _ => return None,
+    };
+    Some(Request::new(query, |name| scanner.options.get(name).cloned()))
 }
 
 /// Returns the command, the argument and the value kind of each row in `ARGUMENT_TABLE`. In the table, `searched` marks
@@ -88,6 +99,7 @@ fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
 }
 
 /// Scans a command line from left to right, and collects its file arguments in `paths`.
+#[derive(Default)]
 struct Scanner<'a> {
     /// The command and its subcommands, joined by `/`.
     command: String,
@@ -95,9 +107,19 @@ struct Scanner<'a> {
     /// The most recently scanned positional argument.
     last_positional: Option<&'a OsStr>,
     paths: Vec<PathArg>,
+    /// The last value of each long option, by name. `-n` counts as `--namespace`.
+    options: BTreeMap<String, String>,
+    is_live: bool,
 }
 
 impl<'a> Scanner<'a> {
+    fn from_invocation(invocation: &'a Invocation) -> Self {
+        let mut scanner = Self::default();
+        let args_after_program_name = invocation.args.get(1..).unwrap_or_default();
+        scanner.scan(args_after_program_name);
+        scanner
+    }
+
     /// Records the command and the path arguments in `args`. After the separator `--`, no argument is an option.
     fn scan(&mut self, args: &'a [OsString]) {
         let mut args = args.iter().map(OsString::as_os_str);
@@ -105,6 +127,7 @@ impl<'a> Scanner<'a> {
         while let Some(arg) = args.next() {
             match arg.to_str() {
                 Some("--") if !after_separator => after_separator = true,
+                Some("--live") if !after_separator => self.is_live = true,
                 Some(flag) if !after_separator && flag.starts_with("--") => self.scan_long_option(flag, &mut args),
                 Some(flag) if !after_separator && flag.starts_with('-') && flag != "-" => {
                     self.scan_short_options(flag, &mut args);
@@ -128,7 +151,14 @@ impl<'a> Scanner<'a> {
         let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
         let Some(kind) = self.lookup_arg_kind(name) else { return };
         let value = value.map(OsStr::new).or_else(|| rest.next());
-        self.paths.extend(value.into_iter().flat_map(|value| paths_in_value(kind, value)));
+        self.record_option(name, kind, value);
+    }
+
+    fn record_option(&mut self, flag: &str, kind: ArgKind, value: Option<&OsStr>) {
+        let Some(value) = value else { return };
+        self.paths.extend(paths_in_value(kind, value));
+        let name = if flag == "-n" { "namespace" } else { flag.trim_start_matches('-') };
+        self.options.insert(name.to_owned(), value.to_string_lossy().into_owned());
     }
 
     /// Scans an argument such as `-f`, `-fFILE`, `-f=FILE`, or `-qf` for `-q -f`.
@@ -142,7 +172,7 @@ impl<'a> Scanner<'a> {
                 "" => rest.next(),
                 value => Some(OsStr::new(value.strip_prefix('=').unwrap_or(value))),
             };
-            self.paths.extend(value.into_iter().flat_map(|value| paths_in_value(kind, value)));
+            self.record_option(&format!("-{ch}"), kind, value);
             return;
         }
     }

@@ -71,3 +71,24 @@ fn report_variable_applies_only_to_post_render() {
     assert_eq!(granted_permissions(&with_env("rmq render")), []);
     assert!(env_variable_names().any(|name| name == "NO_COLOR") && !env_variable_names().any(|name| name == "HOME"));
 }
+
+#[test]
+fn only_live_status_and_plan_may_run_kubectl() {
+    for command_line in ["rmq status -", "rmq render --live", "rmq plan -- --live a", "rmq plan --name --live a b"] {
+        assert_eq!(live_request(&parse_invocation(command_line)), None, "{command_line}");
+    }
+    let expected = Request::new(Query::Snapshot, |name| ["namespace", "context"].contains(&name).then(|| "a".into()));
+    for command_line in [
+        "rmq status --live -n a --context a",
+        "rmq --context=a status -qna --live",
+        "rmq --context b status --namespace=a --live --context a",
+    ] {
+        assert_eq!(live_request(&parse_invocation(command_line)).as_ref(), Some(&expected), "{command_line}");
+    }
+}
+
+#[test]
+fn the_guest_cannot_read_the_kubeconfig() {
+    let granted = granted_permissions(&parse_invocation("rmq plan --live values.yaml --kubeconfig config"));
+    assert!(!granted.is_empty() && granted.iter().all(|(path, _)| path == "values.yaml"), "{granted:?}");
+}

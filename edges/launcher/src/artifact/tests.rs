@@ -6,7 +6,7 @@ use super::*;
 fn validation_error(file_suffix: &str, bytes: &[u8]) -> String {
     let path = std::env::temp_dir().join(format!("rmq-launcher-{}-{file_suffix}", std::process::id()));
     File::create(&path).and_then(|mut file| file.write_all(bytes)).unwrap();
-    let result = verify_file(&mut File::open(&path).unwrap());
+    let result = verify_file(&File::open(&path).unwrap());
     std::fs::remove_file(&path).unwrap();
     result.err().unwrap_or_default()
 }

@@ -126,7 +126,11 @@ fn define_io_functions(linker: &mut Linker<Host>) -> Result<()> {
                     .find(|(_, length)| *length > 0)
                     .unwrap_or_default();
                 let buffer = memory.bytes_mut(buffer_ptr, buffer_len)?;
-                let bytes_read = host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?;
+                let bytes_read = if fd == rmq::sys::live::GUEST_FD {
+                    host.live.read(buffer)?
+                } else {
+                    host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?
+                };
                 memory.write_u32(bytes_read_ptr, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
             })
         },

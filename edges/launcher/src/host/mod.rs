@@ -6,6 +6,7 @@ mod descriptors;
 pub(crate) mod errno;
 mod files;
 mod functions;
+mod live;
 mod memory;
 
 use std::fmt;
@@ -18,12 +19,14 @@ use crate::error::{LaunchError, format_on_one_line};
 use crate::limits::{self, Limits, OutOfMemory};
 use crate::view::FilesystemView;
 use descriptors::Descriptors;
+use live::LiveStream;
 
 /// The state that the WASI functions share.
 struct Host {
     invocation: Invocation,
     view: FilesystemView,
     descriptors: Descriptors,
+    live: LiveStream,
     limits: Limits,
     /// The guest's linear memory; `None` until the guest is instantiated.
     memory: Option<wasmtime::Memory>,
@@ -49,7 +52,8 @@ impl std::error::Error for Exit {}
 pub fn run(engine: &Engine, module: &Module, invocation: &Invocation, limits: Limits) -> Result<u8, LaunchError> {
     let view = FilesystemView::new(args::path_args(invocation))?;
     let descriptors = Descriptors::new(view.preopen_count());
-    let host = Host { invocation: invocation.clone(), view, descriptors, limits, memory: None };
+    let live = LiveStream::new(args::live_request(invocation));
+    let host = Host { invocation: invocation.clone(), view, descriptors, live, limits, memory: None };
     let mut store = Store::new(engine, host);
     store.limiter(|host| &mut host.limits);
     // `enforce_cpu_limit` increments the epoch once, which reaches this deadline and interrupts the guest.

@@ -1,4 +1,4 @@
-//! Runs the commands of the README and the guides verbatim.
+//! Runs the commands of the getting-started page and the guides verbatim.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 
 use super::harness::Harness;
 use super::shell::{Shell, create_symlink};
-use super::{ROCKETMQ_5, RunTier, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario, live};
 use crate::manifest;
 use crate::node::NodeMode;
 use crate::process::{EXIT_SUCCESS, wait_for};
@@ -17,15 +17,14 @@ use crate::report::measured::Measurements;
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
-/// Runs the README's commands. This scenario is in the default run, because users try the README first.
+/// Runs the commands that the README leads to. This scenario is in the default run, because users try them first.
 pub const README_SCENARIO: Scenario = Scenario {
     name: "readme",
-    description: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
-            on three",
+    description: "real nodes: the getting-started page and the GitOps guide work, and `--live` agrees with the pipelines",
     tier: RunTier::Always,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
     run: |harness, measured| {
-        run_documented_commands(harness, measured, "readme", &["README.md"])?;
+        run_documented_commands(harness, measured, "readme", &[GETTING_STARTED])?;
         run_documented_commands(harness, measured, "gitops", &["docs/guides/gitops.md"])
     },
 };
@@ -41,6 +40,8 @@ pub const SCENARIO: Scenario = Scenario {
         })
     },
 };
+
+const GETTING_STARTED: &str = "docs/getting-started.md";
 
 /// The guides to run, in order. The guides in one inner list share a cluster.
 const GUIDES: &[&[&str]] = &[
@@ -109,13 +110,16 @@ fn run_documented_commands(
             Assertion::Commands.label_error(result)?;
         }
         measured.notes.push(format!("{page}: {} commands", commands.len()));
+        if *page == GETTING_STARTED {
+            Assertion::Commands.label_error(live::check(&shell))?;
+        }
     }
     // Delete the workloads and PVCs, because the next group of guides expects an empty cluster.
     shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", EXIT_SUCCESS).map(drop)
 }
 
 /// Runs one command, with the manual steps that its page describes.
-/// The output of a `kubectl logs` command must match the smoke test log in the README.
+/// The output of a smoke test must match the getting-started page.
 fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<()> {
     let values = shell.dir.join("values.yaml");
     if command.contains("kubectl apply") && values.is_file() {
@@ -135,7 +139,7 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
         // The retries discard their errors. Run the command once more to report why it fails.
         return shell.run(command, EXIT_SUCCESS).map(drop);
     }
-    if !command.starts_with("kubectl logs") {
+    if !command.starts_with("kubectl logs") && !command.ends_with("sh smoke-test") {
         return shell.run(command, EXIT_SUCCESS).map(drop);
     }
     // The simulated kubelet does not serve logs.
@@ -143,14 +147,17 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
         NodeMode::Real => shell.run(command, EXIT_SUCCESS)?,
         NodeMode::Simulated => Release::from_objects(testbed, NAMESPACE, Vec::new()).pod_logs("rocketmq-smoke-test"),
     };
-    check_log_matches_readme(testbed, &log)
+    check_smoke_test_log(testbed, &log)
 }
 
-/// Checks that the smoke test's log matches the README, except for generated names.
-fn check_log_matches_readme(testbed: &Testbed, log: &str) -> Result<()> {
-    let readme = std::fs::read_to_string(testbed.tools.project.join("README.md"))?;
-    let shown = code_blocks_after(&readme, LOG_MARKER).concat().join("\n");
-    ensure!(mask_generated_names(log) == mask_generated_names(&shown), "README shows\n{shown}\nand the log is\n{log}");
+/// Checks that the smoke test's log matches the documented one, except for generated names.
+fn check_smoke_test_log(testbed: &Testbed, log: &str) -> Result<()> {
+    let page = std::fs::read_to_string(testbed.tools.project.join(GETTING_STARTED))?;
+    let shown = code_blocks_after(&page, LOG_MARKER).concat().join("\n");
+    ensure!(
+        mask_generated_names(log) == mask_generated_names(&shown),
+        "the page shows\n{shown}\nand the log is\n{log}"
+    );
     Ok(())
 }
 

@@ -42,6 +42,7 @@ mod known_defect;
 mod leader_killed;
 mod leader_restarted;
 mod lint;
+mod live;
 mod load_balancers;
 mod manifests;
 mod master_replaced;
@@ -299,6 +300,20 @@ mod tests {
         let mut named: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
         named.sort_unstable();
         assert_eq!(named, expected, "the scenarios of docs/contributing/e2e.md");
+    }
+
+    #[test]
+    fn a_workflow_runs_every_scenario() {
+        let workflow = include_str!("../../../../.github/workflows/scheduled.yml");
+        let runs: Vec<&str> = workflow.lines().filter_map(|line| line.trim().strip_prefix("- e2e ")).collect();
+        let mut missing: Vec<&str> = ALL.iter().map(|scenario| scenario.name).collect();
+        for run in runs {
+            let arguments: Vec<String> = run.split(' ').map(str::to_owned).collect();
+            let selected = crate::select_scenarios(&crate::options::Options::parse(&arguments).unwrap()).unwrap();
+            missing.retain(|name| selected.iter().all(|scenario| scenario.name != *name));
+        }
+        // The step `page-applied` runs these with the web UI's downloads.
+        assert_eq!(missing, ["manifests", "commands"]);
     }
 
     #[test]

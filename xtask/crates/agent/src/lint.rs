@@ -22,6 +22,8 @@ pub fn run_shellcheck() -> Result<()> {
     process::run(
         Command::new("shellcheck").arg("--norc").args(project::find_files(&project::agent_path("scripts"), "sh")?),
     )?;
-    let pod_script = process::project_root().join("templates/wait-for-broker.sh");
-    process::run(Command::new("shellcheck").args(["--norc", "--shell=bash"]).arg(pod_script))
+    let scripts = ["templates/wait-for-broker.sh", "tests/tools/kubectl/kubectl", ".github/kind/failover.sh"];
+    process::run(
+        Command::new("shellcheck").args(["--norc", "--shell=bash"]).args(scripts).current_dir(process::project_root()),
+    )
 }

@@ -24,6 +24,7 @@ usage: cargo xtask TASK
   launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher
   bench [SPAWNS]         measures CPU time against an empty process and Helm, and the release sizes
   bench --page           measures the web UI's download size and typing latency in Chromium
+  bench --installed      compares the CPU time of the installed plugin with that of the native build
   bench --lint           compares `rmq lint` with kubeconform on 5 MB of manifests, and checks its scaling
   bench --plan           measures how the time and memory of `rmq plan` grow, up to two files of 10 MiB
   bench --post-render    compares `rmq post-render` with cat and kustomize, and checks its scaling
@@ -37,7 +38,7 @@ usage: cargo xtask TASK
   agent check            checks formatting, lints and the committed jar, and runs the tests
   codegen [--check]      generates the reference pages for rules and values; --check lists stale files
   e2e [SCENARIO…]        runs rendered clusters with real servers and a real control plane (Linux, root)
-      [--all] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
+      [--all] [--real] [--shard I/N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
   judges [pin]           builds the reference tools that the tests run, into the user's cache directory;
                          pin writes go.mod and go.sum of the control plane
   fuzz [TARGET]          fuzzes a target for ten minutes, or lists the targets

@@ -89,8 +89,7 @@ fn check_examples(helm: &Helm, chart: &Path) -> Result<()> {
 /// Returns the values files to test the chart with: all examples, and the values for the chart's smoke test.
 fn example_files() -> Result<Vec<PathBuf>> {
     let root = process::project_root();
-    let entries = std::fs::read_dir(root.join("examples"))?;
-    let mut files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
+    let mut files = casebook::example_files()?;
     files.push(root.join("tests/tools/helm/smoke-test.yaml"));
     files.sort();
     Ok(files)

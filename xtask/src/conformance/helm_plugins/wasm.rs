@@ -35,6 +35,12 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     ensure_matches_native(fixture, &helm, &["schema"], minimal)?;
     ensure_matches_native(fixture, &helm, &["init"], minimal)?;
     ensure_matches_native(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
+    for (args, pipeline) in [
+        (&["rmq-wasm", "status", "--live"][..], "exec -i deploy/rocketmq-toolbox -- sh | helm rmq-wasm status -"),
+        (&["rmq-wasm", "plan", "--live", "values.yaml"], "--show-managed-fields | rmq plan - values.yaml"),
+    ] {
+        helm.run(args)?.expect_exit_code(1, pipeline, "--live without processes")?;
+    }
     let stream = helm.home().join("stream.yaml");
     std::fs::write(&stream, helm.run(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?)?;
     ensure_matches_native(fixture, &helm, &["post-render"], &stream)?;

@@ -60,7 +60,7 @@ impl Frontend {
     fn build(self, profile: Profile) -> Result<PathBuf> {
         match self {
             Self::Launcher => Ok(launcher::build(profile)?.join(launcher::KUBECTL_PLUGIN_NAME)),
-            Self::Wasi => build::wasi_module(profile),
+            Self::Wasi => build::wasi_module(profile.for_guest()),
             Self::Web => {
                 let module = build::web_module(profile, Exports::All)?;
                 let dir = module.with_file_name("nodejs");

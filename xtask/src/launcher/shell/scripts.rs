@@ -61,6 +61,17 @@ pub const ALL: &[Script] = &[
     ("rmq render -f", "a value is required"),
     ("rmq render --context a", "never connects to a cluster"),
     ("rmq render --set broker.replicas=1", "RMQ404"),
+    // `--live`, with a PATH that has no real kubectl.
+    ("PATH=$PWD rmq status --live", "not on the PATH"),
+    (
+        r#"printf '#!/bin/sh\necho "$*" >&2; exit 1' > kubectl; chmod +x kubectl; PATH=$PWD rmq --context=a plan values.yaml --live -nb --kubeconfig 'c d'"#,
+        "get --kubeconfig=c d --context=a --namespace=b all,",
+    ),
+    (
+        r"printf '#!/bin/sh\nexec /bin/sleep 50' > kubectl; chmod +x kubectl; PATH=$PWD rmq status --live --timeout 1",
+        "within 1 s",
+    ),
+    (r"printf '#!/bin/sh\n: > ran' > kubectl; chmod +x kubectl; PATH=$PWD rmq status --live -h; test -e ran", "code 1"),
     // Output directories.
     ("rmq render mq --output-dir out && ls out | head -3", "code 0"),
     ("rmq render mq --output-dir a/b/c/ && ls a/b/c | wc -l", "code 0"),
@@ -82,8 +93,8 @@ pub const ALL: &[Script] = &[
     ),
     ("mkdir out; chmod 555 out; rmq render mq --output-dir out; ls -A out", "permission denied"),
     (
-        "w='render mq --output-dir out'; (set +m; for i in {1..20}; do rmq $w & rmq $w && wait $! || exit; done) && ls -A out | wc -l",
-        "18\ncode 0",
+        "w='render mq --output-dir out'; (set +m; for i in {1..20}; do rmq $w & rmq $w && wait $! || exit; done) && rmq render mq --output-dir once && diff -r out once && echo same",
+        "same\ncode 0",
     ),
     ("rmq render mq --output-dir out --set broker.replicas=1; ls", "RMQ404"),
     ("rmq render mq --output-dir values.yaml", "a file already exists at this path"),

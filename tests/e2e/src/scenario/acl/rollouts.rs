@@ -16,7 +16,7 @@ use crate::testbed::BROKERS_PER_GROUP;
 pub const UPGRADED: Scenario = Scenario {
     name: "upgraded-acl",
     description: "an ACL cluster from the last rmq without the ACL provider is upgraded under load; no message is lost",
-    tier: RunTier::All,
+    tier: RunTier::Always,
     tools: &[ROCKETMQ_5],
     run: |harness, measured| {
         let release = prepare(harness)?;
@@ -37,7 +37,7 @@ pub const ENABLED: Scenario = Scenario {
         roll_out(&old, &release, &["acl.enforce=false", "acl.enforce=true"], measured)?;
         harness.delete_release(&release)
     },
-    ..UPGRADED
+    ..UPGRADED.only_in_full_runs()
 };
 
 pub const VERSION_5_5_1: Scenario = Scenario {
@@ -50,7 +50,7 @@ pub const VERSION_5_5_1: Scenario = Scenario {
         roll_out(&release.upgrade(&[])?, &release, &["version=5.5.1"], measured)?;
         harness.delete_release(&release)
     },
-    ..UPGRADED
+    ..UPGRADED.only_in_full_runs()
 };
 
 const NAMESPACE: &str = "upgraded";

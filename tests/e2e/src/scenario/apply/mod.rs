@@ -11,7 +11,6 @@ mod upgrade;
 
 use std::collections::BTreeMap;
 use std::io::Write;
-use std::path::PathBuf;
 use std::process::Stdio;
 
 use anyhow::{Context, Result, bail, ensure};
@@ -54,7 +53,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usiz
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
-    let examples = example_paths(testbed)?;
+    let examples = example_paths()?;
     for (index, example) in examples.iter().enumerate() {
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
         let result = apply_to_empty_namespace(testbed, example, &format!("empty-{sample_interval}-{stem}"));
@@ -72,9 +71,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usiz
 }
 
 /// Returns the paths of all examples, relative to the repository root.
-pub fn example_paths(testbed: &Testbed) -> Result<Vec<String>> {
-    let entries = std::fs::read_dir(testbed.tools.project.join("examples"))?;
-    let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
+pub fn example_paths() -> Result<Vec<String>> {
+    let paths = casebook::example_files()?;
     let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
     let mut examples: Vec<String> = names.map(|name| format!("examples/{name}")).collect();
     examples.sort();

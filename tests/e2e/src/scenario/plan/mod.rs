@@ -98,7 +98,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     ensure!(count > 0, "{CHANGE_CASES_PATH} contains no cases");
     measured.notes.push(format!("{count} changes"));
-    let examples = example_paths(testbed)?;
+    let examples = example_paths()?;
     for example in &examples {
         let unexpected_plan = unchanged::describe_unexpected_plan(testbed, example).with_context(|| example.clone())?;
         mismatches.extend(unexpected_plan.map(|mismatch| format!("{example}: {mismatch}")));

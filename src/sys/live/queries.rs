@@ -1,0 +1,85 @@
+//! The kubectl calls of each query.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::{Failure, Fetched, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request, Response, kubectl};
+
+const ROCKETMQ_SELECTOR: &str = "--selector=app.kubernetes.io/name=rocketmq";
+
+/// The kinds that a user may not be allowed to list, or that may not be installed, each with its selector.
+const OPTIONAL_KINDS: [(&str, Option<&str>); 4] = [
+    ("nodes", None),
+    ("persistentvolumes", Some(ROCKETMQ_SELECTOR)),
+    ("ingresses.networking.k8s.io", None),
+    ("certificates.cert-manager.io", None),
+];
+
+/// Reads from the cluster. `collector` returns the script that [`Query::Snapshot`] runs in the toolbox.
+pub fn fetch(request: &Request, collector: fn() -> String) -> Response {
+    match request.query {
+        Query::Objects => fetch_objects(request),
+        Query::Snapshot => {
+            let pod = format!("pod/{}", find_toolbox(request)?);
+            let text = kubectl::run(request, "exec", &["-i", &pod, "-c", "toolbox", "--", "sh"], collector())?;
+            Ok(Fetched { text, denied_kinds: Vec::new() })
+        }
+    }
+}
+
+fn fetch_objects(request: &Request) -> Response {
+    let mut fetched = Fetched { text: get_yaml(request, REQUIRED_KINDS, None)?, denied_kinds: Vec::new() };
+    for (kind, selector) in OPTIONAL_KINDS {
+        match get_yaml(request, kind, selector) {
+            Ok(list) => fetched.text.extend(["---\n", &list]),
+            Err(Failure::Denied(_)) => fetched.denied_kinds.push(kind.to_owned()),
+            Err(Failure::Failed(_, stderr)) if stderr.contains("doesn't have a resource type") => {}
+            Err(failure) => return Err(failure),
+        }
+        if fetched.text.len() > MAX_OUTPUT_BYTES {
+            return Err(Failure::TooLarge);
+        }
+    }
+    Ok(fetched)
+}
+
+fn get_yaml(request: &Request, kinds: &str, selector: Option<&str>) -> Result<String, Failure> {
+    let mut args = vec![kinds, "-o", "yaml", "--show-managed-fields"];
+    args.extend(selector);
+    kubectl::run(request, "get", &args, String::new())
+}
+
+/// Returns the name of a running toolbox Pod of the requested cluster.
+///
+/// It lists all RocketMQ Pods, so that a cluster without a toolbox is not mistaken for another in the same namespace.
+fn find_toolbox(request: &Request) -> Result<String, Failure> {
+    let json = kubectl::run(request, "get", &["pods", ROCKETMQ_SELECTOR, "-o", "json"], String::new())?;
+    let list: Value =
+        serde_json::from_str(&json).map_err(|error| Failure::Failed("get".to_owned(), format!("JSON: {error}")))?;
+    let mut pods_by_cluster = BTreeMap::<&str, Vec<&Value>>::new();
+    for pod in list["items"].as_array().into_iter().flatten() {
+        // The Pods of finished Jobs can outlive their cluster.
+        let is_finished = pod["status"]["phase"] == "Succeeded" || pod["status"]["phase"] == "Failed";
+        if !is_finished && let Some(cluster) = pod["metadata"]["labels"]["app.kubernetes.io/instance"].as_str() {
+            pods_by_cluster.entry(cluster).or_default().push(pod);
+        }
+    }
+    let selected = match &request.name {
+        Some(name) => pods_by_cluster.get_key_value(name.as_str()),
+        None if pods_by_cluster.len() == 1 => pods_by_cluster.first_key_value(),
+        None => None,
+    };
+    let Some((cluster, pods)) = selected else {
+        return Err(Failure::NoSingleCluster(pods_by_cluster.into_keys().map(str::to_owned).collect()));
+    };
+    let mut failure = Failure::NoToolbox((*cluster).to_owned());
+    for pod in pods.iter().filter(|pod| pod["metadata"]["labels"]["app.kubernetes.io/component"] == "toolbox") {
+        let name = pod["metadata"]["name"].as_str().unwrap_or_default().to_owned();
+        if pod["status"]["phase"] == "Running" && pod["metadata"]["deletionTimestamp"].is_null() {
+            return Ok(name);
+        }
+        failure = Failure::ToolboxNotRunning(name);
+    }
+    Err(failure)
+}

@@ -1,0 +1,143 @@
+//! `status --live` and `plan --live`, with a script in place of kubectl. The e2e scenario `readme` uses a real cluster.
+
+#![cfg(unix)]
+
+use serde_json::{Value, json};
+use support::{Invocation, TempDir};
+
+use crate::rmq;
+
+const SNAPSHOT: &str = "tests/data/status/master-killed.json";
+
+/// Returns the working directory of tests/tools/kubectl/kubectl, for a namespace with these Pods.
+fn cluster(pods: &[(&str, &str, &str)]) -> TempDir {
+    let mut items: Vec<Value> = Vec::new();
+    for (cluster, component, phase) in pods {
+        let labels = json!({"app.kubernetes.io/instance": cluster, "app.kubernetes.io/component": component});
+        let metadata = json!({"name": format!("{cluster}-{component}-{}", items.len()), "labels": labels});
+        items.push(json!({"metadata": metadata, "status": {"phase": phase}}));
+    }
+    TempDir::new()
+        .with_file("pods.json", json!({"items": items}).to_string())
+        .with_file("snapshot.json", std::fs::read(SNAPSHOT).unwrap())
+        .with_file("values.yaml", "broker: {config: {fileReservedTime: 96}}")
+        .with_file("calls", "")
+}
+
+/// Like `cluster`, for the namespace `mq` with the objects of these clusters.
+fn deployed(names: &[&str]) -> TempDir {
+    let manifests: Vec<String> = names.iter().map(|name| rmq(["render", name, "-n", "mq"]).run().success()).collect();
+    cluster(&[]).with_file("objects.yaml", manifests.join("---\n").replace("\nmetadata:\n", "\nmetadata:\n  uid: a\n"))
+}
+
+fn run_in(dir: &TempDir, command_line: &str) -> Invocation {
+    let path = format!("{}/tests/tools/kubectl:{}", env!("CARGO_MANIFEST_DIR"), std::env::var("PATH").unwrap());
+    rmq(command_line.split(' ')).current_dir(dir.path()).env("PATH", &path)
+}
+
+fn assert_fails(dir: &TempDir, command_line: &str, expected: &str) {
+    let stderr = run_in(dir, command_line).run().failure();
+    assert!(stderr.contains(expected), "{command_line}: {stderr}");
+}
+
+#[test]
+fn status_runs_the_collector_in_the_toolbox_and_reports_like_the_pipeline() {
+    let dir = cluster(&[("old", "topics", "Succeeded"), ("a", "toolbox", "Pending"), ("a", "toolbox", "Running")]);
+    let live = run_in(&dir, "--context $(id);x status --live -n mq --kubeconfig=-v=9").run();
+    assert_eq!(live.code, 1, "{}", live.stderr);
+    assert_eq!(live.transcript(), rmq(["status", SNAPSHOT]).run().transcript());
+    assert_eq!(dir.read("stdin"), rmq(["status", "--collector"]).run().success());
+    let flags = "--kubeconfig=-v=9 --context=$(id);x --namespace=mq";
+    let get = format!("get {flags} pods --selector=app.kubernetes.io/name=rocketmq -o json");
+    assert_eq!(dir.read("calls"), format!("{get}\nexec {flags} -i pod/a-toolbox-2 -c toolbox -- sh\n"));
+}
+
+#[test]
+fn status_does_not_guess_the_cluster() {
+    let dir = cluster(&[("a", "toolbox", "Running"), ("b", "broker", "Running"), ("c", "toolbox", "Pending")]);
+    assert_fails(&dir, "status --live", "pass `--name` with one of: a, b, c");
+    assert_fails(&dir, "status --live --name d", "no RocketMQ cluster named `d`");
+    assert_fails(&dir, "status --live --name b", "cluster `b` has no toolbox Pod");
+    assert_fails(&dir, "status --live --name c -n mq", "describe pod c-toolbox-2");
+    assert!(!dir.read("calls").contains("exec"));
+    assert_fails(&cluster(&[]), "status --live", "the namespace has no cluster");
+}
+
+#[test]
+fn plan_reads_no_secret_and_reports_like_the_pipeline() {
+    let dir = deployed(&["orders"]);
+    let expected = run_in(&dir, "plan objects.yaml --fail-on restart -- values.yaml").run();
+    assert_eq!((expected.code, dir.read("calls").as_str()), (1, ""));
+    for command_line in ["plan --live values.yaml --fail-on restart", "plan --fail-on restart - --live"] {
+        assert_eq!(run_in(&dir, command_line).stdin(dir.read("values.yaml")).run().transcript(), expected.transcript());
+    }
+    assert!(dir.read("calls").lines().all(|call| call.starts_with("get ") && !call.contains("secret")));
+}
+
+#[test]
+fn plan_does_not_guess_the_cluster() {
+    let document =
+        |metadata| format!("apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {metadata}\nspec: {{}}\n");
+    let dir = deployed(&["rocketmq", "orders"])
+        .with_file("named.yaml", document("{name: orders, namespace: mq}"))
+        .with_file("elsewhere.yaml", document("{name: orders, namespace: shop}"));
+    assert_fails(&dir, "plan --live values.yaml", "pass `--name` with one of: rocketmq, orders");
+    assert_fails(&dir, "plan --live elsewhere.yaml", "pass `-n shop`");
+    assert!(run_in(&dir, "plan --live values.yaml --name orders").run().success().contains("orders-broker"));
+    assert_eq!(run_in(&dir, "plan --live named.yaml").run().success(), "No changes.\n");
+    assert_fails(&deployed(&[]), "plan --live values.yaml", "the namespace has no cluster");
+}
+
+#[test]
+fn plan_names_the_optional_kinds_that_it_may_not_list() {
+    let deny_nodes = "case $2 in nodes) echo 'Error from server (Forbidden): nodes' >&2; exit 1;; esac";
+    let output = run_in(&deployed(&["a"]).with_file("fault", deny_nodes), "plan --live values.yaml").run();
+    assert!(output.stderr.contains("warning[RMQ066]: you may not list nodes,"), "{}", output.stderr);
+    assert!(output.success().contains("a-broker"));
+}
+
+#[test]
+fn each_failure_of_kubectl_has_its_own_error() {
+    for command in ["status --live", "plan --live values.yaml"] {
+        for (fault, expected) in [
+            ("echo 'Error from server (Forbidden): pods' >&2; exit 1", "API server denied access"),
+            ("echo partial; echo 'connection refused' >&2; exit 1", "kubectl: connection refused"),
+            ("echo 'failed: password=hunter22' >&2; exit 1", "password=***"),
+            ("exit 7", "exit status: 7"),
+            ("exec yes", "larger than 64 MiB"),
+        ] {
+            assert_fails(&cluster(&[]).with_file("fault", fault), command, expected);
+        }
+        let dir = cluster(&[]).with_file("fault", "exec sleep 600");
+        assert_fails(&dir, &format!("{command} --timeout 1"), "did not finish within 1 s");
+        let stderr = run_in(&dir, command).env("PATH", dir.path().to_str().unwrap()).run().failure();
+        assert!(stderr.contains("kubectl, which is not on the PATH"), "{stderr}");
+    }
+}
+
+#[test]
+fn invalid_commands_do_not_run_kubectl() {
+    let dir = cluster(&[]);
+    for (command_line, expected) in [
+        ("status -n mq", "`--namespace` needs `--live`"),
+        ("plan values.yaml values.yaml --context a", "`--context` needs `--live`"),
+        ("status --live snapshot.json", "cannot be combined"),
+        ("status --live --context=", "`--context` is empty"),
+        ("status --live --timeout 5m", "number of seconds"),
+        ("plan values.yaml", "either two files"),
+        ("plan --live values.yaml values.yaml", "either two files"),
+        ("plan --live missing.yaml", "no such file"),
+    ] {
+        assert_fails(&dir, command_line, expected);
+    }
+    assert_eq!(dir.read("calls"), "");
+}
+
+#[test]
+fn the_helm_plugin_reads_the_cluster_that_helm_selected() {
+    let dir = cluster(&[]);
+    let helm = || run_in(&dir, "status --live").env("HELM_PLUGIN_NAME", "rmq");
+    assert!(helm().env("HELM_KUBEAPISERVER", "https://api.example").run().failure().contains("--kube-apiserver"));
+    helm().env("HELM_KUBECONTEXT", "prod").env("HELM_NAMESPACE", "mq").run().failure();
+    assert!(dir.read("calls").starts_with("get --context=prod --namespace=mq pods "));
+}
