@@ -16,6 +16,9 @@ jobs:
   proof:
     uses: ./.github/workflows/ci.yml
 
+  scheduled:
+    uses: ./.github/workflows/scheduled.yml
+
   build:
     strategy:
       matrix:
@@ -53,6 +56,7 @@ jobs:
     steps:
     - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
       with:
+        pattern: "{ubuntu,macos}-*"
         merge-multiple: true
     - run: |
         for archive in *-${{ matrix.system }}.t*gz; do tar -xzf "$archive"; done
@@ -63,7 +67,7 @@ jobs:
         cmp native.yaml again.yaml
 
   publish:
-    needs: [proof, try]
+    needs: [proof, scheduled, try]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -77,6 +81,7 @@ jobs:
     - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
       with:
         path: archives
+        pattern: "{ubuntu,macos}-*"
         merge-multiple: true
     # The key has rmq in its name, and no passphrase.
     - run: gpg --batch --import <<< "$KEY"

@@ -1,0 +1,70 @@
+# The checks that are too slow for every push, and the audits of dependencies. A release requires them.
+name: scheduled
+
+on:
+  schedule:
+  - cron: "17 2 * * 1,4"
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  xtask:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Unit tests check that these lines cover every scenario, and every step that .ci/run omits.
+        task:
+        - e2e --all --shard 1/10
+        - e2e --all --shard 2/10
+        - e2e --all --shard 3/10
+        - e2e --all --shard 4/10
+        - e2e --all --shard 5/10
+        - e2e --all --shard 6/10
+        - e2e --all --shard 7/10
+        - e2e --all --shard 8/10
+        - e2e --all --shard 9/10
+        - e2e --all --shard 10/10
+        - e2e --all --real
+        - e2e gaps-beside-stock acl-throughput status-scale
+        - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
+        - prove mutants-all helm-chart-all install-from-git
+        - prove page page-applied page-firefox
+        - prove parity-dist page-dist helm-plugins-dist releases
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - name: Install micromamba
+      run: |
+        "$CONDA/bin/conda" create -y -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge micromamba
+        sudo ln -s "$RUNNER_TEMP/tools/bin/micromamba" /usr/local/bin/
+    - run: sudo ln -s "$(command -v firefox)" /usr/local/bin/firefox-esr
+    # The test clusters need root for their network namespaces.
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true cargo xtask ${{ matrix.task }}
+    - if: failure()
+      uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      with:
+        name: logs-${{ strategy.job-index }}
+        path: target/e2e
+        if-no-files-found: ignore
+
+  audit:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - name: Install cargo-deny
+      run: |
+        "$CONDA/bin/conda" create -y -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge cargo-deny
+        sudo ln -s "$RUNNER_TEMP/tools/bin/cargo-deny" /usr/local/bin/
+    - run: cargo deny --workspace --locked check
+    - if: ${{ !cancelled() }}
+      run: npm audit
+      working-directory: www
