@@ -51,9 +51,9 @@ const TASK_INTRODUCTIONS: [(&str, &str); 2] = [
     (
         "test",
         "Testing every part of rmq once, against the real tools that it works with.\n\
-         The first run builds them, which takes about 20 minutes on two cores; later runs take 5.",
+         This takes about 9 minutes on two cores. The first run also builds those tools.",
     ),
-    ("prove", "Running the checks that `cargo xtask test` omits: up to an hour on two cores."),
+    ("prove", "Running the checks that `cargo xtask test` omits: about 35 minutes on two cores."),
 ];
 
 fn main() -> ExitCode {
