@@ -1,11 +1,12 @@
-# Waits until a broker has registered. The exporter reads the cluster name only once, at startup.
-# Without that name, it never reports topic offsets or consumer offsets.
+# Waits until a broker has registered. Without one, a proxy exits at startup.
+# The exporter would never learn the cluster name, and would report no offsets.
+
 list_brokers() {
   java -Xmx64m -XX:+UseSerialGC -XX:-UsePerfData -Duser.home=/tmp -Drocketmq.client.logUseSlf4j=true \
     -cp "$CLASS_PATH" org.apache.rocketmq.tools.command.MQAdminStartup clusterList -n "$1"
 }
 
-# The exporter can pick any name server, so every name server that responds must list a broker.
+# A client can pick any name server, so every name server that responds must list a broker.
 is_registered() {
   local server table status=1
   for server in ${NAMESRV_ADDR//;/ }; do

@@ -1,7 +1,7 @@
 //! Which Pods run the Java agent (`agent/`), and where they mount it.
 
-use super::{Cluster, Role, naming};
-use crate::values::Mode;
+use super::{Cluster, Fact, Role, naming};
+use crate::values::{Agent, Mode};
 use crate::yaml::Node;
 
 /// The memory that the agent's JVM needs in addition to its heap.
@@ -11,24 +11,48 @@ pub(crate) const JVM_OVERHEAD_MIB: u64 = 48;
 pub(crate) const MIN_HEAP_MIB: u64 = 16;
 
 impl Cluster {
+    /// Returns the `agent` section of the values. It is `None` only for a cluster that was not resolved from values.
+    pub(crate) fn agent(&self) -> Option<&Fact<Agent>> {
+        self.brokers.process.workload.agent.as_ref()
+    }
+
+    pub(crate) fn has_agent(&self) -> bool {
+        self.agent().is_none_or(|agent| agent.enabled)
+    }
+
+    /// Returns true if the manifests include the ConfigMaps of the agent and the ACL provider.
+    pub(crate) fn embeds_jars(&self) -> bool {
+        self.agent().is_none_or(|agent| agent.embed)
+    }
+
     /// Returns true if the Pods of a role mount the Java agent's ConfigMap.
     pub(crate) fn mounts_agent(&self, role: Role) -> bool {
         // `joined` lists the name servers of another RocketMQ cluster (`namesrv.join`).
         let joins_other_cluster = !self.name_servers.joined.is_empty();
         match role {
+            _ if !self.has_agent() => false,
             Role::Broker => self.has_broker_agent() || joins_other_cluster,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some(),
-            // The toolbox uses the agent to make a broker group read-only. That is only useful if clients can switch to
-            // another group, in this cluster or in the cluster that `namesrv.join` refers to.
-            Role::Toolbox => self.toolbox.is_some() && (joins_other_cluster || self.groups.len() > 1),
+            Role::Toolbox => self.needs_broker_groups_command(),
             Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
     }
 
     /// Returns true if brokers load the `rmq` Java agent (`-javaagent`).
     pub(crate) fn has_broker_agent(&self) -> bool {
+        self.has_agent() && self.has_master_and_replicas()
+    }
+
+    /// Returns true for the modes that use RocketMQ's own replication instead of Raft.
+    pub(crate) fn has_master_and_replicas(&self) -> bool {
         matches!(*self.mode, Mode::Controller | Mode::Replicated)
+    }
+
+    /// Returns true if the toolbox can usefully make a broker group read-only: clients can switch to another group, in
+    /// this cluster or in the one that `namesrv.join` refers to.
+    pub(crate) fn needs_broker_groups_command(&self) -> bool {
+        self.toolbox.is_some() && (!self.name_servers.joined.is_empty() || self.groups.len() > 1)
     }
 
     /// Returns the name of the Java agent's volume in the Pods of a role. The name differs from all user volume names.

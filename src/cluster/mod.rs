@@ -22,6 +22,7 @@ pub mod reach;
 mod resolve;
 pub(crate) mod retention;
 mod role;
+pub(crate) mod scripts;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -29,6 +29,12 @@ pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
+/// Marks the Pods of servers that would load the agent, but have `agent.enabled: false`.
+pub(crate) const NO_AGENT_ANNOTATION: &str = "rmq.dev/agent-disabled";
+
+/// Marks a jar's ConfigMap that is applied separately from the other manifests (`agent.embed: false`).
+pub(crate) const SEPARATE_JAR_ANNOTATION: &str = "rmq.dev/applied-separately";
+
 /// The default name of the ACL provider's volume.
 pub(crate) const ACL_PROVIDER_VOLUME: &str = "rmq-acl";
 

@@ -219,6 +219,12 @@ codes! {
     /// `--live` cannot read the running cluster with kubectl, or cannot tell which RocketMQ cluster to read.
     /// Fix: check that kubectl has access, and select the cluster with `--context`, `-n` and `--name`.
     CLUSTER_NOT_READ = 66 "cluster-not-read";
+    /// The ConfigMaps with `rmq`'s jars are left out of the output, or are added to the components that `--only` selects.
+    /// Fix: apply them before the Pods that mount them, and keep them while such Pods exist.
+    SHARED_JARS = 67 "shared-jars";
+    /// A patch removes a jar or script that Pods need, or `rmq` does not apply a part of a patch.
+    /// Fix: add to lists instead of replacing them. To run without the agent, set `agent.enabled: false`.
+    PATCH_REMOVES_JAR = 68 "patch-removes-jar";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

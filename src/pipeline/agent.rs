@@ -5,7 +5,9 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{ACL_PROVIDER_VOLUME, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, SCRIPTS_VOLUME};
+use crate::cluster::naming::{
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, SCRIPTS_VOLUME,
+};
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -23,20 +25,74 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
     object
 }
 
+/// Returns the paths of the jars, volumes, mounts and JVM options that `original` needs and `patched` lacks.
+pub(super) fn missing_parts(original: &Node, patched: &Node) -> Vec<String> {
+    let mut missing = Vec::new();
+    for (field, file) in
+        [("binaryData", AGENT_JAR), ("binaryData", ACL_PROVIDER_JAR), ("data", "probe.sh"), ("data", "run.sh")]
+    {
+        let path = FieldPath::from([field, file]);
+        if original.at(&path).is_some() && patched.at(&path).and_then(Node::as_str).is_none_or(str::is_empty) {
+            missing.push(format!("{field}[{file}]"));
+        }
+    }
+    let path = FieldPath::from(POD_SPEC_PATH);
+    let (Some(original), Some(patched)) = (original.at(&path), patched.at(&path)) else { return missing };
+    let volumes = own_volumes(original);
+    for volume in &volumes {
+        if find_by_name(patched.items("volumes"), volume).is_none_or(|kept| kept.get("configMap").is_none()) {
+            missing.push(format!("volumes[{}]", name(volume).unwrap_or_default()));
+        }
+    }
+    for list in ["initContainers", "containers"] {
+        for new in patched.items(list) {
+            let Some(old) = find_by_name(original.items(list), new) else { continue };
+            let container = format!("{list}[{}]", name(new).unwrap_or_default());
+            for volume in volumes.iter().filter(|volume| name(volume) != Some(SCRIPTS_VOLUME)) {
+                if find_by_name(old.items("volumeMounts"), volume).is_some()
+                    && find_by_name(new.items("volumeMounts"), volume).is_none()
+                {
+                    missing.push(format!("{container}.volumeMounts[{}]", name(volume).unwrap_or_default()));
+                }
+            }
+            if loads_agent(old) && !loads_agent(new) {
+                missing.push(format!("{container}.args[-javaagent]"));
+            }
+        }
+    }
+    missing
+}
+
+/// Returns true if the agent's JVM option is in a container's command line or environment.
+fn loads_agent(container: &Node) -> bool {
+    let variables = container.items("env").iter().filter_map(|variable| variable.get("value"));
+    let texts = container.items("command").iter().chain(container.items("args")).chain(variables);
+    texts.filter_map(Node::as_str).flat_map(str::split_whitespace).any(|word| agent::jvm_option(word).is_some())
+}
+
+/// Returns the volumes with the toolbox's scripts and with jars.
+fn own_volumes(pod_spec: &Node) -> Vec<&Node> {
+    let all = pod_spec.items("volumes");
+    let mut own = Vec::from_iter(all.iter().find(|volume| name(volume) == Some(SCRIPTS_VOLUME)));
+    for prefix in [AGENT_VOLUME, ACL_PROVIDER_VOLUME] {
+        // These volumes follow the user's, which can have the same prefix.
+        own.extend(all.iter().rfind(|volume| name(volume).is_some_and(|name| name.starts_with(prefix))));
+    }
+    own.retain(|volume| volume.get("configMap").is_some());
+    own
+}
+
 /// Restores the volumes and mounts of the agent and the ACL provider, and the agent's JVM option, in `patched`.
 /// A patch drops them if it replaces the whole list that contains them.
 pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
     let Some(original_spec) = original.at(&path) else { return };
     let Some(patched_spec) = patched.at_mut(&path) else { return };
-    // Without this volume, the API server would reject the mounts of the toolbox's scripts.
-    if let Some(scripts) = original_spec.items("volumes").iter().find(|volume| name(volume) == Some(SCRIPTS_VOLUME)) {
-        append_if_missing(patched_spec, "volumes", scripts);
-    }
-    for default_name in [AGENT_VOLUME, ACL_PROVIDER_VOLUME] {
-        // These volumes follow the user's, which can have the same prefix.
-        let mut volumes = original_spec.items("volumes").iter();
-        if let Some(volume) = volumes.rfind(|volume| name(volume).is_some_and(|name| name.starts_with(default_name))) {
+    for volume in own_volumes(original_spec) {
+        if name(volume) == Some(SCRIPTS_VOLUME) {
+            // Without this volume, the API server would reject the mounts of the toolbox's scripts.
+            append_if_missing(patched_spec, "volumes", volume);
+        } else {
             restore_volume(original_spec, patched_spec, volume);
         }
     }
@@ -66,7 +122,7 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent::jvm_option).is_some();
     let Some(option) = original.items("args").iter().find(is_option) else { return };
     let runs_java = patched.items("command").iter().map(Node::as_str).eq([Some("java")]);
-    if !runs_java {
+    if !runs_java || loads_agent(patched) {
         return;
     }
     let Some(arguments) = items_mut(patched, "args") else { return };
@@ -75,9 +131,7 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
     if starts_with_legacy_args {
         arguments.drain(..LEGACY_PROXY_ARGS.len());
     }
-    if !arguments.iter().any(|argument| is_option(&argument)) {
-        arguments.insert(0, option.clone());
-    }
+    arguments.insert(0, option.clone());
 }
 
 /// Returns true if a volume refers to a ConfigMap by one of `former_names`, the names from earlier `rmq` releases.

@@ -19,6 +19,7 @@ mod patch;
 mod plan;
 mod post_render;
 mod rendered;
+mod select;
 mod status;
 mod survey;
 mod survival;
@@ -26,7 +27,7 @@ mod survival;
 use crate::analysis::lint::{check_cluster, without_ignored_warnings};
 use crate::cluster::{self, Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg, nearest};
+use crate::diagnostic::{Report, Severity};
 use crate::i18n::Language;
 use crate::render::install_notes::{self, ApplyCommands};
 use crate::render::{self, Rendered};
@@ -189,39 +190,9 @@ pub fn cluster_without_notes(sources: &Sources, inputs: &[Input], release: &Requ
 
 /// Renders the objects that `only` selects.
 fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
-    let selected = render_patched(cluster, only).try_map(|objects| select_objects(cluster, objects, only));
+    let selected = render_patched(cluster, only).and_then(|objects| select::select_objects(cluster, objects, only));
     let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
     selected.prepend(too_large).fail_on_errors()
-}
-
-/// Keeps the objects that `only` selects, or all objects if `only` is empty. Fails if a selector matches no object.
-fn select_objects(
-    cluster: &Cluster,
-    mut objects: Vec<Rendered>,
-    only: &[String],
-) -> Result<Vec<Rendered>, Diagnostics> {
-    if only.is_empty() {
-        return Ok(objects);
-    }
-    for selector in only {
-        if !objects.iter().any(|object| object.matches(selector)) {
-            return Err(nothing_selected_error(selector, &objects).into());
-        }
-    }
-    // Also include the ConfigMaps with the jars that a selected component mounts. Their names change between `rmq`
-    // versions, so they may not exist in the cluster yet.
-    let mut roles = Vec::new();
-    for object in &objects {
-        if only.iter().any(|selector| object.component.matches(selector)) {
-            roles.extend(object.component.role());
-        }
-    }
-    roles.dedup();
-    objects.retain(|object| {
-        only.iter().any(|selector| object.matches(selector))
-            || roles.iter().any(|role| object.is_jar_for(cluster, *role))
-    });
-    Ok(objects)
 }
 
 /// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
@@ -230,24 +201,6 @@ fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendere
         let diagnostics = patch::apply(cluster, &mut objects);
         Report::ok(objects).prepend(diagnostics).fail_on_errors()
     })
-}
-
-fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
-    let names = objects.iter().map(|object| format!("{}/{}", object.kind, object.name));
-    let candidates: Vec<String> = render::Component::names().map(str::to_owned).chain(names).collect();
-    let help = match nearest(selector, candidates.iter().map(String::as_str)) {
-        // The selector is a valid component name, yet it matches no object.
-        Some(suggestion) if suggestion == selector => {
-            "these values do not render that component; use `-o name` to list the rendered objects".into()
-        }
-        Some(suggestion) => msg!("did you mean `{}`?", suggestion),
-        None => msg!(
-            "specify KIND/NAME as listed by `-o name`, or one of: {}",
-            render::Component::names().collect::<Vec<_>>().join(", ")
-        ),
-    };
-    let excerpt: String = selector.chars().take(80).collect();
-    Diagnostic::error(code::NOTHING_SELECTED, msg!("`--only {}` matches no objects", excerpt.escape_debug())).help(help)
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.

@@ -14,16 +14,18 @@ use crate::yaml::edit::{self, diff};
 use crate::yaml::{self, Duplicates, Node, Value, write};
 
 /// The YAML tree of an object as rendered, and with the patches applied so far.
-struct PatchedTree {
+struct PatchedTree<'a> {
     before: Node,
     after: Node,
+    /// The last patch that removed one of [`agent::missing_parts`].
+    remover: Option<&'a Patch>,
 }
 
-impl PatchedTree {
+impl PatchedTree<'_> {
     /// Parses an object to which no patch has been applied yet.
     fn parse(object: &Rendered) -> Option<Self> {
         let node = parse_without_locations(&object.text)?;
-        Some(Self { before: node.clone(), after: node })
+        Some(Self { before: node.clone(), after: node, remover: None })
     }
 }
 
@@ -35,7 +37,7 @@ impl PatchedTree {
 pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     // One entry per object. It stays `None` until a patch targets the object.
-    let mut trees: Vec<Option<PatchedTree>> = objects.iter().map(|_| None).collect();
+    let mut trees: Vec<Option<PatchedTree<'_>>> = objects.iter().map(|_| None).collect();
     for patch in &cluster.patches {
         let mut has_target = false;
         for (object, tree) in objects.iter().zip(&mut trees) {
@@ -62,8 +64,10 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
         if is_stale && tree.is_none() {
             tree = PatchedTree::parse(object);
         }
-        let Some(PatchedTree { before, mut after }) = tree else { continue };
-        agent::restore_in_pod_spec(&before, &mut after);
+        let Some(PatchedTree { before, mut after, remover }) = tree else { continue };
+        if let Some(patch) = remover {
+            diagnostics.extend(restore_removed_parts(patch, object, &before, &mut after));
+        }
         agent::update_config_map_names(&mut after, &former_names);
         diagnostics.extend(check_schema(&after));
         object.text = patched_text(&object.text, &before, &after);
@@ -74,14 +78,55 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
 }
 
 /// Applies one patch to the tree of `object`. If the patch fails, returns the tree unchanged.
-fn apply_to_object(patch: &Patch, object: &Rendered, tree: PatchedTree, diagnostics: &mut Diagnostics) -> PatchedTree {
-    let PatchedTree { before, after: current } = tree;
-    let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
+fn apply_to_object<'a>(
+    patch: &'a Patch,
+    object: &Rendered,
+    tree: PatchedTree<'a>,
+    diagnostics: &mut Diagnostics,
+) -> PatchedTree<'a> {
+    let PatchedTree { before, after: current, mut remover } = tree;
+    let label = format!("{}/{}", object.kind, object.name);
+    let report = patch.apply(&current, &label);
     if is_incidental_match(object, &patch.target) {
-        return PatchedTree { before, after: agent::with_metadata_of(current, report.value.as_ref()) };
+        let after = agent::with_metadata_of(current, report.value.as_ref());
+        if report.value.is_some_and(|patched| !diff(&after, &patched).is_empty()) {
+            let info =
+                Diagnostic::info(code::PATCH_REMOVES_JAR, msg!("the patch applies only to the metadata of {}", label));
+            let help = "to change its data too, give its `kind` and `name` in `target`";
+            diagnostics.push(info.at(patch.location).path(patch.path.clone()).help(help));
+        }
+        return PatchedTree { before, after, remover };
     }
     diagnostics.extend(report.diagnostics);
-    PatchedTree { before, after: report.value.unwrap_or(current) }
+    let already_missing = agent::missing_parts(&before, &current).len();
+    let after = report.value.unwrap_or(current);
+    if agent::missing_parts(&before, &after).len() > already_missing {
+        remover = Some(patch);
+    }
+    PatchedTree { before, after, remover }
+}
+
+/// Restores what the Pods need where that is possible, and reports everything that `patch` removed.
+fn restore_removed_parts(patch: &Patch, object: &Rendered, before: &Node, after: &mut Node) -> Diagnostics {
+    let mut restored = agent::missing_parts(before, after);
+    agent::restore_in_pod_spec(before, after);
+    let missing = agent::missing_parts(before, after);
+    restored.retain(|part| !missing.contains(part));
+
+    let label = format!("{}/{}", object.kind, object.name);
+    let mut messages = Vec::new();
+    if !restored.is_empty() {
+        messages.push(msg!("`rmq` restores what the patch removes from {}: {}", &label, restored.join(", ")));
+    }
+    if !missing.is_empty() {
+        messages.push(msg!("Pods cannot work without what the patch removes from {}: {}", &label, missing.join(", ")));
+    }
+    let mut warnings = Diagnostics::new();
+    for message in messages {
+        let warning = Diagnostic::warning(code::PATCH_REMOVES_JAR, message).at(patch.location).path(patch.path.clone());
+        warnings.push(warning.help("keep these in the patch; to run without the agent, set `agent.enabled: false`"));
+    }
+    warnings
 }
 
 /// Returns true for a ConfigMap of `rmq`'s own files that a broad target also matches. Only its metadata is patched.

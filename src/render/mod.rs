@@ -77,6 +77,14 @@ impl Component {
     }
 }
 
+/// The `--only` selector for the ConfigMaps that hold jars.
+const JARS_SELECTOR: &str = "agent";
+
+/// Returns the names that `--only` accepts, apart from objects and single broker groups.
+pub(crate) fn selectors() -> impl Iterator<Item = &'static str> {
+    Component::names().chain([JARS_SELECTOR])
+}
+
 /// One rendered Kubernetes object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rendered {
@@ -107,6 +115,7 @@ impl Rendered {
     pub fn matches(&self, selector: &str) -> bool {
         match selector.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
+            None if selector == JARS_SELECTOR => self.is_jar_config_map(),
             None => self.component.matches(selector),
         }
     }

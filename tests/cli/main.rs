@@ -6,6 +6,7 @@
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod addresses;
+mod agent;
 mod client;
 mod completion;
 mod coredns;

@@ -27,3 +27,11 @@ pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut command_line: I) ->
     let script_name = mounted_file_name(script_path)?;
     (script_name == "run.sh").then_some(command_line)
 }
+
+/// Returns the tasks that the argument after `watch` disables. `--tasks=` lists the enabled tasks. Earlier releases
+/// passed a list of the disabled ones.
+pub(crate) fn disabled_tasks(argument: &str) -> Vec<&'static str> {
+    let mut tasks = vec!["election", "copying", "masters", "epochs"];
+    tasks.retain(|task| argument.split([' ', '=', ',']).any(|word| word == *task) != argument.starts_with("--tasks="));
+    tasks
+}

@@ -3,6 +3,7 @@
 use super::pinned::{self, HOSTNAME_LABEL};
 use super::zones::ZoneConstraints;
 use super::{Inventory, Selector, Workload, agent, is_rendered_by_rmq};
+use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
@@ -17,6 +18,8 @@ pub(super) struct WorkloadFacts {
     zones: ZoneConstraints,
     /// True if the Pods run `rmq`'s coordinator sidecar with all features enabled.
     has_coordinator: bool,
+    /// True if `rmq` rendered these servers with `agent.enabled: false`.
+    is_agent_disabled: bool,
     /// The RocketMQ version in the workload's version label, if `rmq` rendered the workload.
     rendered_version: Option<Version>,
     /// The number of ready Pods, if the workload has a live status.
@@ -34,6 +37,9 @@ impl WorkloadFacts {
             affinity_selectors: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
             zones: ZoneConstraints::new(spec),
             has_coordinator: spec.containers().any(is_coordinator),
+            is_agent_disabled: object
+                .at(&FieldPath::from(["spec", "template", "metadata", "annotations", NO_AGENT_ANNOTATION]))
+                .is_some(),
             rendered_version: version
                 .filter(|_| is_rendered_by_rmq(object))
                 .and_then(|label| Version::parse(label.as_str()?)),
@@ -42,12 +48,13 @@ impl WorkloadFacts {
     }
 }
 
-/// Returns true for `rmq`'s coordinator sidecar with no feature disabled. The sidecar's second argument lists the
-/// disabled features, so it must be empty.
+/// Returns true for `rmq`'s coordinator sidecar with no feature disabled.
 fn is_coordinator(container: Container<'_>) -> bool {
     let words = container.command_line().filter_map(Node::as_str);
     match agent::arguments(words.clone()) {
-        Some(arguments) => arguments.take(2).eq(["watch", ""]),
+        Some(mut arguments) => {
+            arguments.next() == Some("watch") && arguments.all(|argument| agent::disabled_tasks(argument).is_empty())
+        }
         // Earlier `rmq` releases ran the coordinator from this script.
         None => words.eq(["bash", "/etc/rocketmq/coordinator.sh", "watch", ""]),
     }
@@ -86,6 +93,10 @@ impl Inventory {
     /// Returns true if the workload's Pods run `rmq`'s coordinator sidecar with all features enabled.
     pub(crate) fn has_coordinator(&self, workload: &Workload) -> bool {
         self.workload_facts.get(&workload.place).is_some_and(|workload_facts| workload_facts.has_coordinator)
+    }
+
+    pub(crate) fn is_agent_disabled(&self, workload: &Workload) -> bool {
+        self.workload_facts.get(&workload.place).is_some_and(|workload_facts| workload_facts.is_agent_disabled)
     }
 
     pub(super) fn zone_constraints(&self, workload: &Workload) -> Option<&ZoneConstraints> {

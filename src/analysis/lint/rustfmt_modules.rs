@@ -8,6 +8,8 @@ mod rules {
     mod acl_incomplete;
     mod acl_without_effect;
     mod advertise_mismatch;
+    mod agent_blocked;
+    mod agent_disabled;
     mod bare_pod;
     mod broker_address;
     mod broker_in_deployment;

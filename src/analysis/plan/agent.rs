@@ -1,13 +1,21 @@
 //! Assesses changes to `rmq`'s Java agent: a changed ConfigMap, a new JAR, or a switch from the legacy shell scripts.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
-use super::comparison::{ObjectPair, ObjectVersion};
+use super::Severity;
+use super::collector::EffectCollector;
+use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::{Change, positional_arguments};
 use super::json::Lookup;
-use super::verdict::{Verdict, unknown};
+use super::side::label;
+use super::verdict::{Verdict, harmful, unknown};
 use crate::analysis::discovery::agent;
-use crate::cluster::naming::{ACL_PROVIDER_JAR, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
+use crate::cluster::naming::{
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
+    SEPARATE_JAR_ANNOTATION,
+};
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
@@ -31,6 +39,15 @@ pub(super) fn is_agent_config_map(object: &Value) -> bool {
 /// Assesses a legacy script that is removed by an upgrade to the agent, or restored by a rollback.
 /// Returns `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
+    if pair.is_rendered_by_rmq() && ["broker.sh", "proxy.sh"].contains(&file) {
+        // `agent.enabled` adds or removes the script that forwards to `probe.sh`.
+        let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("data").field(file).as_str());
+        let is_wrapper = old.xor(new).is_some_and(|text| text.starts_with(&format!("exec bash {AGENT_DIR}")));
+        let path = format!("/etc/rocketmq/{file}");
+        if is_wrapper && !pair.new.side.objects.iter().any(|object| object.json.contains(&path)) {
+            return Some(Verdict::Harmless("no Pod runs this script"));
+        }
+    }
     // The name suffix distinguishes the ConfigMaps that go with the agent from those with the legacy scripts.
     let [old_has_suffix, new_has_suffix] =
         [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
@@ -71,10 +88,57 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 /// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not
 /// the agent's.
 pub(super) fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
-    let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next() else {
+    let existing = pair.old.side.objects_named("ConfigMap", config_map).next();
+    let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next().or(existing) else {
+        if lists_live_config_maps(pair.comparison) {
+            // `assess_missing_jars` reports it.
+            return Some(Verdict::Covered);
+        }
         return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
     };
     is_agent_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
+}
+
+fn lists_live_config_maps(comparison: &Comparison<'_>) -> bool {
+    comparison.old.is_live && !comparison.live_objects_omit_kind("ConfigMap")
+}
+
+/// Returns true for a live jar ConfigMap that is not pruned with the other manifests (`agent.embed: false`).
+pub(super) fn is_applied_separately(old: &ObjectVersion<'_>) -> bool {
+    old.side.is_live && is_agent_config_map(&old.value) && old.value.annotation(SEPARATE_JAR_ANNOTATION).is_some()
+}
+
+/// Reports each jar ConfigMap that the new Pods mount, and that neither the new manifests nor the cluster has.
+pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    if !lists_live_config_maps(comparison) {
+        return;
+    }
+    let prefixes = [AGENT_VOLUME, ACL_PROVIDER_VOLUME];
+    let mut missing = BTreeSet::new();
+    for object in &comparison.new.objects {
+        if object.identity.kind == "ConfigMap" || !prefixes.iter().any(|prefix| object.json.contains(prefix)) {
+            continue;
+        }
+        let value = object.value();
+        for prefix in prefixes {
+            // These volumes follow the user's, which can have the same prefix.
+            let mut volumes = value.pod_spec().items("volumes").iter();
+            if let Some(volume) =
+                volumes.rfind(|volume| volume.text("name").is_some_and(|name| name.starts_with(prefix)))
+                && let Some(name) = volume.text("configMap.name")
+                && !comparison.new.has_object("ConfigMap", name)
+                && !comparison.old.has_object("ConfigMap", name)
+            {
+                missing.insert(label("ConfigMap", name));
+            }
+        }
+    }
+    for object in missing {
+        collector.other_differences += 1;
+        let message =
+            msg!("New Pods cannot start without this ConfigMap: apply the output of `rmq render --only agent` first");
+        collector.record(&object, String::new(), harmful(Severity::Stop, message));
+    }
 }
 
 /// Assesses a changed agent argument whose value `rmq` derives from other settings; `None` for any other argument.
@@ -106,8 +170,7 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
 fn has_election(resource: &ObjectVersion<'_>) -> bool {
     resource.value.pod_spec().items("containers").iter().any(|container| {
         let Some(mut arguments) = agent::arguments(command_line(container)) else { return false };
-        // The sidecar's second argument lists its disabled features.
-        arguments.nth(1).is_some_and(|disabled_features| !disabled_features.contains("election"))
+        arguments.nth(1).is_some_and(|tasks| !agent::disabled_tasks(tasks).contains(&"election"))
     })
 }
 

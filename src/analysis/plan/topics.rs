@@ -15,6 +15,7 @@ use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful};
 use super::{Effect, Severity};
 use crate::analysis::discovery::agent;
+use crate::cluster::scripts;
 use crate::diagnostic::{Message, msg};
 use crate::k8s::digest;
 
@@ -37,7 +38,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     })?;
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
-    // Skip the leading arguments: `topics` for the agent, or the script text and `topics` in earlier releases.
+    // Skip the leading arguments: `topics` for the agent, or the script text and `topics`.
     let skipped = if runs_agent(container) { 1 } else { 2 };
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
         // Each argument is `topic NAME SETTINGS…` or `group NAME SETTINGS…`.
@@ -54,14 +55,15 @@ fn runs_agent(container: &Value) -> bool {
     agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
 }
 
-/// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or the script that earlier releases used.
+/// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or one of its scripts.
 /// The only init container that such a Job may have is `credentials`.
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
-    let is_legacy_script = |script: &str| digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
+    let is_known_script =
+        |script: &str| script == scripts::TOPICS || digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
-        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_legacy_script);
+        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_known_script);
     (runs_agent(container) || runs_script)
         && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
 }

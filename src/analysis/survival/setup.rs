@@ -61,6 +61,9 @@ impl From<&Cluster> for Setup {
         if let Some(zones) = cluster.zones() {
             setup.spread_across_zones(zones.value);
         }
+        if !cluster.has_agent() {
+            setup.add_risk_without_agent();
+        }
         let coordinator = cluster.brokers.coordinator;
         // The four flags are the features of the coordinator sidecar, and all must be enabled.
         setup.has_coordinator = cluster.has_coordinator()
@@ -132,6 +135,13 @@ impl Setup {
         self.model.nodes = nodes;
         self.declares_zones = cluster.zones().is_some();
         self
+    }
+
+    /// Records that failovers in controller mode can lose messages, because brokers lack the replication guard.
+    pub(crate) fn add_risk_without_agent(&mut self) {
+        if self.model.brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller)) {
+            push_unique(&mut self.risks, rules::agent_disabled::CODE);
+        }
     }
 
     /// Records the lint findings to report with an outcome. Findings about message loss (`message_loss_codes` and

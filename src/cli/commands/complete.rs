@@ -7,7 +7,7 @@ use std::ffi::OsString;
 
 use clap::{Arg, Command, ValueHint};
 
-use crate::render::Component;
+use crate::render::selectors;
 
 pub(crate) const COMMAND_NAME: &str = "__complete";
 
@@ -81,7 +81,7 @@ fn complete_values(arg: &Arg, prefix: &str) -> String {
     let mut names: Vec<String> = known.collect();
     // The clap definition of `--only` does not list its values, so add the component names.
     if arg.get_id() == "only" {
-        names.extend(Component::names().map(str::to_owned));
+        names.extend(selectors().map(str::to_owned));
     }
     format_candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }

@@ -6,7 +6,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::output::{files, manifest};
 use crate::pipeline::{self, Manifests};
 use crate::render::install_notes::ApplyCommands;
-use crate::render::{Component, shell_quote};
+use crate::render::{selectors, shell_quote};
 use crate::values;
 use clap::{ArgMatches, Command};
 
@@ -36,7 +36,7 @@ Examples:
 fn define(command: Command) -> Command {
     let output = "Output format: YAML documents, a JSON List, or only the names of the objects";
     let directory = "Write one file per object, KIND-NAME.yaml, to this directory instead of stdout";
-    let components: Vec<&str> = Component::names().collect();
+    let components: Vec<&str> = selectors().collect();
     let only = "Print only these objects, such as broker-g1 for one broker group. Components";
     let only = format!("{only}: {}", components.join(", "));
     let show = "Print the merged values and the source of each, instead of manifests";

@@ -98,7 +98,7 @@ impl Cluster {
 
     /// Returns true if the coordinator sidecar is needed and enabled.
     pub(crate) fn has_coordinator(&self) -> bool {
-        self.needs_coordinator() && self.brokers.coordinator.enabled
+        self.has_agent() && self.needs_coordinator() && self.brokers.coordinator.enabled
     }
 
     /// Returns true if broker.conf is also mounted as a single file. Probes read this file to get the config that the
@@ -108,7 +108,7 @@ impl Cluster {
     /// config.
     pub(crate) fn mounts_startup_config(&self) -> bool {
         let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
-        matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
+        self.has_master_and_replicas() && !is_merged
     }
 }
 
@@ -133,7 +133,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     let external = resolve_external(&input);
     let mut annotations = loaded.annotations.clone();
     annotations.retain(|name, _| is_propagated_annotation(name));
-    let cluster = Cluster {
+    let mut cluster = Cluster {
         labels: loaded.labels.clone(),
         annotations,
         cluster_name: input.values.cluster_name.clone(),
@@ -166,6 +166,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         image,
         external,
     };
+    cluster.brokers.process.workload.agent = Some(input.field_fact("agent.enabled", input.values.agent.clone()));
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
     clients::check_clients(&input, &mut diagnostics);

@@ -1,7 +1,7 @@
 //! Reports keys that are set but have no effect because of other values.
 
 use super::ResolveInput;
-use crate::cluster::{Advertised, Cluster, Metrics};
+use crate::cluster::{Advertised, Cluster, Metrics, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
 
@@ -209,7 +209,12 @@ impl UnusedKeyChecker<'_> {
             let reason = "the controllers are embedded in the name servers, and share their Pods and JVMs";
             self.report_section("controller", &["placement", "size"], reason);
         }
-        if !self.cluster.needs_coordinator() {
+        if !Role::ALL.iter().any(|role| self.cluster.mounts_agent(*role) || self.cluster.loads_acl_provider(*role)) {
+            self.report(&["agent.embed"], "no Pod of this cluster mounts a jar");
+        }
+        if !self.cluster.has_agent() {
+            self.report(&["broker.coordinator"], "`agent.enabled` is false");
+        } else if !self.cluster.needs_coordinator() {
             self.report(&["broker.coordinator"], "this mode and RocketMQ version do not use the coordinator sidecar");
         } else if mode == Mode::Replicated {
             let reason = "in `replicated` mode, the coordinator sidecar only replicates consumer offsets";

@@ -23,7 +23,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         return Ok(());
     }
     let meta = agent::jar_metadata(cluster, config_map_name(cluster), &JAR_SHA256);
-    renderer.emit(object(TEMPLATE, meta, context! { jar => yaml::to_base64(JAR) }))
+    renderer.emit(object(TEMPLATE, meta, context! { jar => yaml::to_base64(JAR), sha256 => JAR_SHA256.as_str() }))
 }
 
 fn config_map_name(cluster: &Cluster) -> String {

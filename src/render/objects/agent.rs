@@ -39,7 +39,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     renderer.emit(object(
         TEMPLATE,
         meta,
-        context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() },
+        context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str(), sha256 => JAR_SHA256.as_str() },
     ))
 }
 
@@ -48,6 +48,11 @@ pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Met
     let mut meta = Metadata::new(cluster, Component::Shared, name);
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", sha256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
+    if !cluster.embeds_jars() {
+        meta.annotations.insert(naming::SEPARATE_JAR_ANNOTATION.to_owned(), "true".to_owned());
+        // Otherwise, a Helm release that embedded the jar would delete it with its next upgrade.
+        meta.annotations.insert("helm.sh/resource-policy".to_owned(), "keep".to_owned());
+    }
     meta
 }
 
@@ -84,7 +89,7 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     let arguments = match role {
         Role::Broker if runs_election => "broker,election",
         Role::Broker if cluster.has_broker_agent() => "broker",
-        Role::Proxy => "proxy",
+        Role::Proxy if cluster.has_agent() => "proxy",
         _ => return None,
     };
     Some(format!("-javaagent:{}/{}={arguments}", cluster.agent_dir(role), naming::AGENT_JAR))

@@ -12,7 +12,7 @@ use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{
     Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, tls, workload_object,
 };
-use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming};
+use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{sequence, subtree};
@@ -100,8 +100,8 @@ fn render_group(
 /// Returns the ConfigMap name. Each replication mode has its own ConfigMap, because a broker cannot change its mode.
 fn config_map_name(cluster: &Cluster, stateful_set: &str) -> String {
     let suffix = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
-    // With the Java agent, the ConfigMap has other contents than in earlier `rmq` releases, so it has a new name.
-    if cluster.has_broker_agent() {
+    // In these modes, Pods of earlier `rmq` releases run scripts from the ConfigMap with the old name.
+    if cluster.has_master_and_replicas() {
         naming::config_map_v2(stateful_set, suffix)
     } else {
         naming::config(stateful_set, suffix)
@@ -162,6 +162,8 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
         headless => naming::headless(&name),
         config => config_map_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
+        // Without the agent, a replica is ready before it has caught up.
+        min_ready_seconds => if cluster.has_master_and_replicas() && !cluster.has_agent() { 30 } else { 10 },
         keeps_config => cluster.mounts_startup_config(),
         coordinator => subtree(sequence(coordinator::container(cluster, group))),
         is_raft => matches!(group.replication, Replication::Dledger(_)),
@@ -185,7 +187,7 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
             if cluster.has_coordinator() { &COORDINATOR_PROBE_TIMINGS } else { &PROBE_TIMINGS },
         )),
         // In controller mode, a master hands its role over to a replica before it stops.
-        pre_stop: if matches!(group.replication, Replication::Controller) {
+        pre_stop: if cluster.has_agent() && matches!(group.replication, Replication::Controller) {
             agent::probe_command(cluster, Role::Broker, "hand-over")
         } else {
             Vec::new()
@@ -227,9 +229,13 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
 /// RocketMQ treats every connection to it as a slave, and logs an error if the connection sends no data.
 fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
     let shared_port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
-    if !cluster.has_broker_agent() {
+    if !cluster.has_master_and_replicas() {
         let raft_port = group.copy_port;
         return ProbeHandlers::tcp(shared_port.unwrap_or(raft_port));
+    }
+    if !cluster.has_agent() {
+        let handler = shared_port.map_or_else(|| ProbeHandler::script(scripts::BROKER_PORT_PROBE), ProbeHandler::Port);
+        return ProbeHandlers { startup: handler.clone(), liveness: handler.clone(), readiness: handler };
     }
     let agent_probe = |name| ProbeHandler::Command(agent::probe_command(cluster, Role::Broker, name));
     let startup = shared_port.map_or_else(|| agent_probe("alive"), ProbeHandler::Port);

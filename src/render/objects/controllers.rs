@@ -10,7 +10,7 @@ use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
 use super::{Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
-use crate::cluster::{Cluster, Controllers, Process, Role, naming};
+use crate::cluster::{Cluster, Controllers, Process, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
@@ -23,23 +23,9 @@ const STORE_PATH: &str = "/home/rocketmq/store";
 
 pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
     startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 60 },
-    liveness: ProbeTiming { period: 3, timeout: 10, failure_threshold: 2 },
+    liveness: ProbeTiming { period: 3, timeout: 30, failure_threshold: 2 },
     readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
-
-/// The liveness probe command. It fails after the controller logs the error that indicates wrong master epochs.
-/// The controller's Logback config writes that logger's errors to `/tmp/miscounted`.
-///
-/// Each controller derives epochs by counting the elections in the Raft log. If a controller is asked to apply an entry
-/// that it does not have yet, it replays the whole log. It then counts every election twice (dledger 0.3.2, in RocketMQ
-/// 5.5.0). This is common after the controllers restart. When another controller later becomes leader, brokers reject
-/// that leader's epochs as stale: no broker becomes master, and all sends fail. Restarting the affected controller
-/// corrects its count.
-///
-/// Other errors from the same logger do not fail the probe, because one of them is harmless. Once the Raft log has
-/// 1,000 entries, each start logs an error about a snapshot that RocketMQ never populates. The controller then reads
-/// the Raft log instead.
-const EPOCH_LIVENESS_COMMAND: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
 
 /// Returns the name and number of a controller's port.
 pub(super) fn port() -> Port {
@@ -48,10 +34,7 @@ pub(super) fn port() -> Port {
 
 /// Returns the probe handlers for a container that runs a controller.
 pub(super) fn probe_handlers(port: u32) -> ProbeHandlers {
-    ProbeHandlers {
-        liveness: ProbeHandler::Command(EPOCH_LIVENESS_COMMAND.iter().map(|arg| (*arg).to_owned()).collect()),
-        ..ProbeHandlers::tcp(port)
-    }
+    ProbeHandlers { liveness: ProbeHandler::script(scripts::CONTROLLER_LIVENESS), ..ProbeHandlers::tcp(port) }
 }
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {

@@ -8,7 +8,6 @@ use crate::render::subtree::mapping;
 use crate::yaml;
 
 /// Returns the coordinator sidecar for a group's broker Pods, or `None` if the cluster has no coordinator.
-/// The arguments of the agent's `watch` command name the tasks that the values disable.
 pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::Value> {
     if !cluster.has_coordinator() {
         return None;
@@ -20,7 +19,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         (config.masters, "masters"),
         (config.epochs, "epochs"),
     ];
-    let disabled_tasks: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| !is_enabled).map(|(_, name)| *name).collect();
+    let enabled_tasks: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| *is_enabled).map(|(_, name)| *name).collect();
 
     // Mount the config file that the broker started with. The agent in the broker's JVM reads the same file.
     let startup_config = mapping([
@@ -47,7 +46,10 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let container = HelperContainer {
         name: if is_name_taken { "rmq-coordinator" } else { "coordinator" },
         command: agent::command(cluster, Role::Broker),
-        args: ["watch".to_owned(), disabled_tasks.join(" ")].into_iter().chain(copy_offsets).collect(),
+        args: ["watch".to_owned(), format!("--tasks={}", enabled_tasks.join(","))]
+            .into_iter()
+            .chain(copy_offsets)
+            .collect(),
         env: tls::with_tls_env(cluster, env),
         cpu: "20m",
         memory: agent::MEMORY_REQUEST_AND_LIMIT,

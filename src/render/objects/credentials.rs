@@ -56,6 +56,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     // Without ACL, no other Pod has credentials to mount.
     cluster.acl.as_ref()?;
     match role {
+        Role::Topics if !cluster.has_agent() => Some(mqadmin_credentials_mount(cluster)),
         Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR)),
         Role::Toolbox | Role::SmokeTest => Some(mqadmin_credentials_mount(cluster)),
         Role::NameServer | Role::Controller | Role::Console | Role::Exporter => None,

@@ -19,7 +19,7 @@ const OLD_CLUSTER_ALIAS: &str = "old-cluster";
 
 /// Returns an init container that fails if the other cluster already uses the broker's name.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
-    if !matches!(component, Component::Broker(_)) || !joins_other_cluster(cluster) {
+    if !matches!(component, Component::Broker(_)) || !joins_other_cluster(cluster) || !cluster.has_agent() {
         return None;
     }
     let env = with_joined_env(cluster, Env::default()).set("NAMESRV_ADDR", &cluster.name_servers.address_list);

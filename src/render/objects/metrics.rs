@@ -54,7 +54,8 @@ fn deployment(cluster: &Cluster, exporter: &Exporter, files: &ConfigFiles<'_>) -
 
 /// Returns the init container that delays the exporter until a broker has registered.
 pub(super) fn init_container(cluster: &Cluster, process: &Process) -> Option<yaml::Value> {
-    if process.role != Role::Exporter {
+    let is_stock_proxy = process.role == Role::Proxy && !cluster.has_agent();
+    if process.role != Role::Exporter && !is_stock_proxy {
         return None;
     }
     let mut user_containers = field_values(&process.workload.init_containers, "name");
@@ -63,7 +64,7 @@ pub(super) fn init_container(cluster: &Cluster, process: &Process) -> Option<yam
         .set("ROCKETMQ_HOME", &cluster.image.home)
         .set("CLASS_PATH", &java::class_path(cluster))
         .set("NAMESRV_ADDR", &cluster.name_servers.address_list);
-    let container = HelperContainer {
+    let mut container = HelperContainer {
         name: &unique_name("wait-for-broker", &user_containers),
         command: vec!["bash".to_owned(), "-c".to_owned()],
         args: vec![WAIT_SCRIPT.to_owned()],
@@ -72,6 +73,10 @@ pub(super) fn init_container(cluster: &Cluster, process: &Process) -> Option<yam
         memory: ["128Mi", "256Mi"],
         mounts: vec![pod::writable_mount("tmp", "/tmp")],
     };
+    if is_stock_proxy {
+        container.env = java::with_tool_options(cluster, container.env);
+        container.mounts.extend(super::tls::ca_mount(cluster));
+    }
     Some(pod::helper_container(cluster, container))
 }
 

@@ -133,6 +133,35 @@ pub(super) fn config_map(meta: Metadata, files: Vec<ConfigMapFile>) -> Result<Ob
 
 /// Returns the checksum annotation that restarts Pods when their config files change.
 pub(super) fn checksum_annotation(files: &[ConfigMapFile]) -> StringMap {
-    let texts: Vec<&str> = files.iter().flat_map(|file| [file.name.as_str(), file.text.as_str()]).collect();
+    let texts: Vec<String> = files.iter().flat_map(|file| [file.name.clone(), without_comments(file)]).collect();
     StringMap::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])
+}
+
+/// Removes the lines that hold only a comment, so that rewording one restarts no Pod.
+fn without_comments(file: &ConfigMapFile) -> String {
+    let (start, end) = match file.name.rsplit('.').next() {
+        Some("xml" | "html") => ("<!--", "-->"),
+        _ => ("#", ""),
+    };
+    file.text
+        .split_inclusive('\n')
+        .filter(|line| !(line.trim().starts_with(start) && line.trim().ends_with(end)))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn checksum(name: &str, text: &str) -> StringMap {
+        checksum_annotation(&[ConfigMapFile { name: name.to_owned(), text: text.to_owned() }])
+    }
+
+    #[test]
+    fn the_checksum_ignores_only_comments() {
+        assert_eq!(checksum("a.xml", "<a>\n  <!-- old -->\n</a>\n"), checksum("a.xml", "<a>\n</a>\n"));
+        assert_eq!(checksum("a.conf", "# old\na=1\n"), checksum("a.conf", "# new\na=1\n"));
+        assert_ne!(checksum("a.conf", "a=1 # 2\n"), checksum("a.conf", "a=1 # 3\n"));
+        assert_ne!(checksum("a.html", "#a {}\n"), checksum("a.html", "#b {}\n"));
+    }
 }

@@ -8,6 +8,7 @@ use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
 use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
+use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
@@ -45,6 +46,11 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let mut annotations = workload.pod_annotations.clone();
     annotations.extend(settings.annotations);
     let is_broker = matches!(settings.component, Component::Broker(_));
+    if !cluster.has_agent()
+        && ((is_broker && cluster.has_master_and_replicas()) || settings.process.role == Role::Proxy)
+    {
+        annotations.insert(NO_AGENT_ANNOTATION.to_owned(), "true".to_owned());
+    }
     let credentials = credentials::for_role(cluster, settings.process.role);
     let init_containers =
         credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));

@@ -42,6 +42,12 @@ pub(super) enum ProbeHandler {
     Command(Vec<String>),
 }
 
+impl ProbeHandler {
+    pub(super) fn script(text: &str) -> Self {
+        Self::Command(["bash", "-c", text].map(str::to_owned).to_vec())
+    }
+}
+
 /// The handlers of a container's three probes.
 pub(super) struct ProbeHandlers {
     pub(super) startup: ProbeHandler,

@@ -40,7 +40,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let settings = ConfigMapFile { name: CONFIG_FILE.to_owned(), text: config_json(cluster, proxies) };
     let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, renderer)?];
     let checksum = network::checksum_annotation(&files);
-    files.push(agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh"));
+    files.extend(cluster.has_agent().then(|| agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
     renderer.emit(service(cluster, proxies))?;
     renderer.emit(deployment(cluster, proxies, checksum))?;
@@ -132,7 +132,11 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     let offset_dir_option = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
     let jvm_args =
         java::arguments(cluster, &proxies.process, offset_dir_option, "org.apache.rocketmq.proxy.ProxyStartup");
-    let readiness = ProbeHandler::Command(agent::probe_command(cluster, Role::Proxy, "ready"));
+    let readiness = if cluster.has_agent() {
+        ProbeHandler::Command(agent::probe_command(cluster, Role::Proxy, "ready"))
+    } else {
+        ProbeHandler::Port(ports::PROXY_GRPC.into())
+    };
     let config_args = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
     let grpc = u32::from(ports::PROXY_GRPC);
     let ports = [("grpc".to_owned(), grpc), ("remoting".to_owned(), u32::from(*proxies.remoting_port))];

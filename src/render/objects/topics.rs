@@ -3,9 +3,9 @@
 use minijinja::context;
 
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{ObjectRenderer, agent, tls, workload_object};
+use super::{ObjectRenderer, agent, java, tls, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
-use crate::cluster::{Cluster, Role, Topics, naming};
+use crate::cluster::{Cluster, Role, Topics, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
@@ -36,7 +36,7 @@ fn with_agent_heap(topics: &Topics, env: Env) -> Env {
     env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
 }
 
-/// Returns the Job's container. It passes the agent one argument per topic or consumer group:
+/// Returns the Job's container. It gets one argument per topic or consumer group:
 /// `topic NAME QUEUES [TYPE [PERM]]` or `group NAME [ordered]`. RocketMQ 4 has no message types, so `TYPE` is `-`.
 fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let members = cluster.groups.iter().flat_map(|group| &group.members);
@@ -55,6 +55,15 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let lines = topics.topics.iter().map(topic_argument).chain(topics.groups.iter().map(group_argument));
     let env =
         Env::pod_identity().set("BROKERS", &brokers.join(" ")).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
+    if !cluster.has_agent() {
+        let env = env.set("ROCKETMQ_HOME", &cluster.image.home).set("CLASS_PATH", &java::class_path(cluster));
+        return ContainerSettings {
+            command: ["bash", "-c"].map(str::to_owned).to_vec(),
+            args: [scripts::TOPICS, "topics"].map(str::to_owned).into_iter().chain(lines).collect(),
+            env: java::with_tool_options(cluster, env),
+            ..ContainerSettings::default()
+        };
+    }
     ContainerSettings {
         command: agent::command(cluster, Role::Topics),
         args: ["topics".to_owned()].into_iter().chain(lines).collect(),

@@ -30,6 +30,10 @@ section! {
         #[doc(hidden)]
         #[serde(skip)]
         zones: Option<Fact<u32>>,
+        /// For brokers, this is the top-level `agent`. `cluster::resolve` sets it.
+        #[doc(hidden)]
+        #[serde(skip)]
+        agent: Option<Fact<super::Agent>>,
         /// For name servers, this is `networkPolicy.clients`. `cluster::resolve` sets it.
         #[doc(hidden)]
         #[serde(skip)]

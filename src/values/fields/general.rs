@@ -3,8 +3,8 @@
 use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES};
 use super::patches::PATCH_FIELDS;
 use super::{
-    Acl, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv, NetworkPolicy,
-    Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob, Traffic,
+    Acl, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,
+    NetworkPolicy, Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob, Traffic,
 };
 use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
@@ -127,6 +127,9 @@ section! {
     "dns" dns: Dns = Kind::Section(&[Dns::FIELDS]),
         "Cluster DNS settings.",
         "集群 DNS 的设置。";
+    "agent" agent: Agent = Kind::Section(&[Agent::FIELDS]),
+        "The Java agent that `rmq` adds to RocketMQ. See docs/coordinator.md.",
+        "`rmq` 为 RocketMQ 添加的 Java agent：见 docs/zh/coordinator.md。";
     "patches" patches: Vec<Node> = Kind::Rows(&[PATCH_FIELDS]),
         "Patches to rendered objects, for changes that no other field supports. They apply in order, and each must \
          match an object.",

@@ -35,6 +35,7 @@ macro_rules! section {
 }
 
 mod acl;
+mod agent;
 mod broker;
 mod common;
 mod console;
@@ -49,8 +50,8 @@ mod tls;
 mod topics;
 
 pub use {
-    acl::*, broker::*, common::*, console::*, controller::*, general::*, namesrv::*, network::*, operation::*,
-    proxy::*, tls::*, topics::*,
+    acl::*, agent::*, broker::*, common::*, console::*, controller::*, general::*, namesrv::*, network::*,
+    operation::*, proxy::*, tls::*, topics::*,
 };
 
 /// The top-level fields, in the order in which the reference pages and `rmq init` list them.

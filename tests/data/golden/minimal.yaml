@@ -319,7 +319,7 @@ data:
           <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
         </encoder>
       </appender>
-      <!-- The liveness probe looks at it: who has miscounted is started anew. -->
+      <!-- The liveness probe reads this file, and restarts a controller whose master epochs are wrong. -->
       <appender name="miscounted" class="ch.qos.logback.core.FileAppender">
         <file>/tmp/miscounted</file>
         <append>false</append>
@@ -410,7 +410,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "62ee934a53d481b3614657d8f6a00225"
+        rmq.dev/config-checksum: "5ed867ea7cced8fce06437cfc5e7aaf3"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -486,9 +486,22 @@ spec:
             command:
             - bash
             - "-c"
-            - "! grep -qs '^Apply task exception' /tmp/miscounted"
+            - |
+              # After this error, the controller counts master epochs wrongly until it restarts.
+              grep -s '^Apply task exception' /tmp/miscounted && exit 1
+              # Every 30 s, request the controller's metadata. It responds without a quorum.
+              printf -v now '%(%s)T' -1
+              grep -qsx "$((now / 30))" /tmp/responded && exit 0
+              # The port is still closed while a name server starts its embedded controller.
+              exec 3<> /dev/tcp/127.0.0.1/9878 || exit 0
+              printf '\x00\x00\x00\x11\x00\x00\x00\x0d{"code":1005}' >&3
+              # Only a timeout is a failure: a server that requires TLS closes the connection instead of responding.
+              read -r -t 20 -N 1 -u 3
+              (($? > 128)) && echo "the controller has not responded for 20 s" && exit 1
+              read -r -t 0.2 -N 4096 -u 3
+              echo "$((now / 30))" > /tmp/responded || true
           periodSeconds: 3
-          timeoutSeconds: 10
+          timeoutSeconds: 30
           failureThreshold: 2
         readinessProbe:
           tcpSocket:
@@ -582,6 +595,9 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
+  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
 # Source: rmq/templates/config.yaml.j2
@@ -973,7 +989,7 @@ spec:
         - /opt/rmq-agent/run.sh
         args:
         - watch
-        - ""
+        - "--tasks=election,copying,masters,epochs"
         - "--copy-offsets"
         env:
         - name: TZ
@@ -1364,7 +1380,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "62045ca0b2a78fb821ed0563926fb4f9"
+        rmq.dev/config-checksum: "04fc29370d68bf622ce3d145f06137eb"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

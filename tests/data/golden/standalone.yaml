@@ -270,6 +270,9 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
+  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
 # Source: rmq/templates/config.yaml.j2
@@ -1187,7 +1190,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: c59ea6915f6279eb5c5fd6269c40839c
+        rmq.dev/config-checksum: ac4130a56996c51b0c5ae394a02918d7
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

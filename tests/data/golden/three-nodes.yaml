@@ -356,6 +356,9 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
+  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
 # Source: rmq/templates/config.yaml.j2
@@ -1138,14 +1141,15 @@ spec:
         - "-c"
         args:
         - |
-          # Waits until a broker has registered. The exporter reads the cluster name only once, at startup.
-          # Without that name, it never reports topic offsets or consumer offsets.
+          # Waits until a broker has registered. Without one, a proxy exits at startup.
+          # The exporter would never learn the cluster name, and would report no offsets.
+
           list_brokers() {
             java -Xmx64m -XX:+UseSerialGC -XX:-UsePerfData -Duser.home=/tmp -Drocketmq.client.logUseSlf4j=true \
               -cp "$CLASS_PATH" org.apache.rocketmq.tools.command.MQAdminStartup clusterList -n "$1"
           }
 
-          # The exporter can pick any name server, so every name server that responds must list a broker.
+          # A client can pick any name server, so every name server that responds must list a broker.
           is_registered() {
             local server table status=1
             for server in ${NAMESRV_ADDR//;/ }; do
@@ -1327,7 +1331,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "62045ca0b2a78fb821ed0563926fb4f9"
+        rmq.dev/config-checksum: "04fc29370d68bf622ce3d145f06137eb"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -171,6 +171,8 @@ final class Mixture {
                     }
                 }
                 if (name.equals("retried") && messages.get(0).getReconsumeTimes() == 0) {
+                    // The failure takes time, so that some retries are sent after a fault has begun.
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
                     return ConsumeConcurrentlyStatus.RECONSUME_LATER;
                 }
                 messages.forEach(message -> receive(kind, message));

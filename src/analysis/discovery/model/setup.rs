@@ -26,6 +26,9 @@ impl Setup {
         };
         let mut setup = Self::from(Model::from_manifests(inventory, sources));
         setup.has_coordinator = workloads_with_role(Role::Broker).all(|workload| inventory.has_coordinator(workload));
+        if workloads_with_role(Role::Broker).any(|workload| inventory.is_agent_disabled(workload)) {
+            setup.add_risk_without_agent();
+        }
         let has_node_port = |workload: &&Workload| {
             inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.as_str())
         };

@@ -110,6 +110,8 @@ rules! {
     unclean_master
     raft_id
     member_address
+    agent_blocked
+    agent_disabled
     // 5xx: Networking
     unpinned_address
     advertise_mismatch

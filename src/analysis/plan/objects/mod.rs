@@ -29,10 +29,11 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
             None => assess_creation(comparison, new, transition, &mut node_ports, collector),
         }
     }
+    agent::assess_missing_jars(comparison, collector);
     for old in comparison.removed_objects() {
         let old = ObjectVersion::new(comparison.old, old);
         // Finished Jobs are harmless, whether they are pruned or not.
-        if old.kind() == "Job" {
+        if old.kind() == "Job" || agent::is_applied_separately(&old) {
             continue;
         }
         collector.other_differences += 1;

@@ -10,6 +10,7 @@ use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::{ABSENT, Lookup, scalar_to_string};
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Severity, config};
+use crate::cluster::scripts;
 use crate::diagnostic::msg;
 
 /// Resource requests above these values (16 CPUs, 64 GiB) fit only on large nodes. The values are in milli-units.
@@ -235,6 +236,9 @@ fn assess_probe(
 ) -> Verdict {
     let exists_on_both = [container.old, container.new].iter().all(|container| container.at(probe).is_object());
     match path {
+        ["exec", "command"] | ["timeoutSeconds"] if is_controller_probe_replaced(container, probe) => {
+            Verdict::Harmless("the probe restarts only a faulty controller")
+        }
         ["tcpSocket", "port"] if exists_on_both => {
             let listeners = container
                 .server
@@ -250,4 +254,12 @@ fn assess_probe(
         }
         _ => NOT_ASSESSED,
     }
+}
+
+/// Returns true if one of `rmq`'s two liveness probes for controllers replaces the other, as in an upgrade or rollback.
+fn is_controller_probe_replaced(container: &Container<'_>, probe: &str) -> bool {
+    let [old, new] = [container.old, container.new].map(|container| container.at(probe).at("exec.command"));
+    let known = [scripts::CONTROLLER_LIVENESS, "! grep -qs '^Apply task exception' /tmp/miscounted"]
+        .map(|script| serde_json::json!(["bash", "-c", script]));
+    old != new && known.contains(old) && known.contains(new)
 }

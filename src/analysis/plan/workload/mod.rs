@@ -1,5 +1,6 @@
 //! Assesses the RocketMQ workloads that exist before and after a change, with the config files that they read.
 
+mod agent_switch;
 mod container;
 mod image;
 mod jvm;
@@ -199,6 +200,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
             Verdict::Harmless("it does not affect the Pods")
         }
+        ["spec", "minReadySeconds"] if agent_switch::is_switched(context) && change.new == 10 => Verdict::Covered,
         ["spec", "minReadySeconds"] => harmless_if(change.is_increased(), "rollouts only become slower"),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] if change.new == "Delete" => harmful(
             Severity::Behind,

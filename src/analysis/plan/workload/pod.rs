@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::storage::StoreChange;
 use super::{Context, container, jvm, path_in_pod_template, placement};
 use crate::analysis::discovery::Image;
+use crate::analysis::discovery::agent::disabled_tasks;
 use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::Lookup;
@@ -20,7 +21,11 @@ const COORDINATOR_NAMES: [&str; 2] = ["coordinator", "rmq-coordinator"];
 /// Assesses a changed field in the Pod template of a RocketMQ server, apart from the restart that it causes.
 pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let path = change.path();
-    match path_in_pod_template(context.pair, &path) {
+    let in_template = path_in_pod_template(context.pair, &path);
+    if let Some(verdict) = in_template.and_then(|path| super::agent_switch::assess_change(context, path, change)) {
+        return verdict;
+    }
+    match in_template {
         Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
         Some(["spec", rest @ ..]) => agent::assess_pod_field(context.pair, rest, change)
             .or_else(|| security::assess_pod_field(context.pair, rest, change))
@@ -36,11 +41,11 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
         ["volumes" | "tolerations" | "imagePullSecrets"] if change.is_reordered => {
             Verdict::Harmless("the order does not matter")
         }
-        // The coordinator sidecar is added or removed, or its second argument (the disabled features) changes.
+        // The coordinator sidecar is added or removed, or its list of tasks changes.
         ["containers", name, rest @ ..]
-            if is_rendered && COORDINATOR_NAMES.contains(name) && matches!(rest, [] | ["args", "1"]) =>
+            if is_rendered && COORDINATOR_NAMES.contains(name) && matches!(rest, [] | ["args", "1" | "--tasks"]) =>
         {
-            assess_coordinator(context, change)
+            assess_coordinator(context, name)
         }
         ["initContainers", "credentials"] if is_rendered => reported_elsewhere_if(context.pair.is_acl_switched()),
         // The only effect of the `join` init container is to block a broker whose name is already in use. The effect of
@@ -86,10 +91,13 @@ pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
 }
 
 /// Assesses a change that enables or disables the coordinator sidecar, or some of its features.
-fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
-    // The sidecar's argument lists the disabled features, so an empty argument enables all features.
-    let disables_features = change.new.as_str().is_some_and(|features| !features.is_empty());
-    if !change.is_removal() && !disables_features {
+fn assess_coordinator(context: &Context<'_>, name: &str) -> Verdict {
+    let [old, new] = [&context.pair.old, &context.pair.new].map(|resource| {
+        let sidecar =
+            resource.value.pod_spec().items("containers").iter().find(|container| container.at("name") == name);
+        Some(agent::command_line(sidecar?).flat_map(disabled_tasks).collect::<Vec<_>>())
+    });
+    if old.is_none() || old == new || new.as_ref().is_some_and(Vec::is_empty) {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
     }
     let [_, new_version] = context.pair.versions();

@@ -238,7 +238,7 @@ fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<(
 }
 
 /// Runs a command in the toolbox Pod, and retries until its output contains `success`. Returns that output.
-fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
+pub(super) fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
     wait_for("toolbox in which mqadmin works", WAIT_TIMEOUT, || {
         let handle = release.pods("toolbox").first().and_then(|pod| pod.snapshot().exec_handle);
         let args: Vec<String> = command.split(' ').map(str::to_owned).collect();

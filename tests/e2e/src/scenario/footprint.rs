@@ -119,7 +119,7 @@ fn read_proc_stat(process: Pid) -> Result<Vec<String>> {
 }
 
 /// Returns the user and system time of some processes and of their reaped children.
-fn cpu_time(processes: &[Pid]) -> Result<Duration> {
+pub(super) fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     let mut ticks: u32 = 0;
     for process in processes {
         // Sum `utime`, `stime`, `cutime` and `cstime`: fields 14 to 17 of the file, or 11 to 14 of this list.

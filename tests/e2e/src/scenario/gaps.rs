@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
-use anyhow::{Context, Result};
-use serde_json::{Value, json};
+use anyhow::Result;
+use serde_json::Value;
 
 use super::controllers::leader_controller;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
-use super::mutants::manifests::{broker_pod_spec, remove_argument, remove_field, value_at};
 use super::traffic::{ClientKind, MAX_SEND_GAP, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, throughput};
 use crate::progress::log_progress;
@@ -102,7 +101,10 @@ fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -
 /// Fails if the tuning lowers the throughput below `MIN_THROUGHPUT_RATIO`.
 fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
-    let untuned = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
+    let untuned = Release::install_modified(&harness.testbed, "stock", &["--set", "agent.enabled=false"], |objects| {
+        remove_failover_tuning(objects);
+        Ok(())
+    })?;
     await_cluster_ready(&untuned, measured)?;
     let ratio = throughput::measure_ratio(
         &throughput::Producers::start_and_warm_up(&tuned)?,
@@ -119,9 +121,8 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
     })
 }
 
-/// Removes `rmq`'s failover tuning from the manifests: config keys, the coordinator sidecar, the Java agent, the custom
-/// probes and the preStop switchover.
-fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
+/// Removes `FAILOVER_TUNING_KEYS` from all config files.
+fn remove_failover_tuning(objects: &mut [Value]) {
     let is_tuning = |line: &str| FAILOVER_TUNING_KEYS.iter().any(|key| line.split('=').next() == Some(key));
     let config_files = objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten();
     for (_, text) in config_files {
@@ -130,19 +131,6 @@ fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
             *text = kept_lines.flat_map(|line| [line, "\n"]).collect::<String>().into();
         }
     }
-    // Keep only the broker container, which removes the coordinator sidecar.
-    let containers = value_at(broker_pod_spec(objects)?, "/containers")?;
-    containers.as_array_mut().context("no containers")?.truncate(1);
-    let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
-    remove_argument(container, "-javaagent:")?;
-    for probe in ["livenessProbe", "readinessProbe"] {
-        container[probe] = json!({"tcpSocket": {"port": 10911}});
-    }
-    if container["startupProbe"]["exec"].is_object() {
-        remove_field(&mut container["startupProbe"], "exec")?;
-        container["startupProbe"]["tcpSocket"] = json!({"port": 10911});
-    }
-    remove_field(container, "lifecycle")
 }
 
 /// Injects each named fault `ROUNDS` times, and reports the median pause in sending. No pause may exceed `max_gap`.
@@ -199,7 +187,7 @@ fn stop_master(release: &Release, measured: &mut Measurements) -> Result<()> {
     faults::stop_and_await_replacement(release, &pod, measured).map(drop)
 }
 
-fn disconnect_master(release: &Release, _: &mut Measurements) -> Result<()> {
+pub(super) fn disconnect_master(release: &Release, _: &mut Measurements) -> Result<()> {
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     let host = pod.host()?;
     host.disconnect()?;

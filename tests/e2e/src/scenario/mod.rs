@@ -6,6 +6,7 @@
 mod accounts;
 mod acl;
 mod address_unpinned;
+mod agent_off;
 mod alerts;
 mod all_killed;
 mod apply;
@@ -16,6 +17,7 @@ mod change;
 mod clients;
 mod cluster_checks;
 mod commands;
+mod controller_frozen;
 mod controllers;
 mod coredns;
 mod credential_rotation;
@@ -45,6 +47,7 @@ mod lint;
 mod live;
 mod load_balancers;
 mod manifests;
+mod master_paused;
 mod master_replaced;
 mod master_suspected;
 mod message_kinds;
@@ -177,6 +180,10 @@ pub const ALL: &[&Scenario] = &[
     &standalone::SCENARIO,
     &replicated::SCENARIO,
     &master_suspected::SCENARIO,
+    &master_paused::SCENARIO,
+    &agent_off::SCENARIO,
+    &agent_off::OTHER_MODES,
+    &controller_frozen::SCENARIO,
     &frozen::SCENARIO,
     &offsets::SCENARIO,
     &message_kinds::SCENARIO,

@@ -1,11 +1,13 @@
 //! Compares the throughput of two running clusters in alternating rounds, so that both see the same machine load.
 
+use std::cell::RefCell;
 use std::thread::sleep;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 
 use super::faults;
+use super::footprint::cpu_time;
 use super::gaps::{log_note, median};
 use super::harness::BROKER_GROUP;
 use super::traffic::{ClientKind, Traffic};
@@ -52,6 +54,8 @@ pub fn measure_ratio(tuned: &Producers, untuned: &Producers, measured: &mut Meas
     log_note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
     let [low, high] = MEDIAN_CONFIDENCE_INDEXES.map(|rank| ratios[rank]);
     log_note(measured, format!("throughput: the 95 % confidence interval of the median is {low:.2} to {high:.2}"));
+    let [cpu, stock_cpu] = [tuned, untuned].map(|producers| median(&mut producers.cpu_per_message.borrow_mut()));
+    log_note(measured, format!("the brokers' CPU time per message: {cpu:.0} µs, and {stock_cpu:.0} µs for stock"));
     Ok(ratio)
 }
 
@@ -59,12 +63,14 @@ pub fn measure_ratio(tuned: &Producers, untuned: &Producers, measured: &mut Meas
 pub struct Producers<'a> {
     client: Traffic<'a>,
     topics: Vec<String>,
+    /// For each round, the CPU time of all brokers per acknowledged message, in microseconds.
+    cpu_per_message: RefCell<Vec<f64>>,
 }
 
 impl<'a> Producers<'a> {
     /// Warms up a client on existing topics.
     pub fn on_topics(client: Traffic<'a>, topics: Vec<String>) -> Result<Self> {
-        let producers = Self { client, topics };
+        let producers = Self { client, topics, cpu_per_message: RefCell::default() };
         producers.measure_rate(WARM_UP_TIME)?;
         Ok(producers)
     }
@@ -75,17 +81,25 @@ impl<'a> Producers<'a> {
         faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
         let topics = client.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
-        let producers = Self { client, topics };
+        let producers = Self { client, topics, cpu_per_message: RefCell::default() };
         producers.stop_and_report_rate(WARM_UP_TIME)?;
         Ok(producers)
     }
 
     /// Sends without pause for some time, and returns the acknowledged messages per second.
     fn measure_rate(&self, duration: Duration) -> Result<f64> {
+        let mut brokers = Vec::new();
+        for pod in self.client.release.pods("broker") {
+            brokers.push(pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("no broker process")?);
+        }
+        let (begin, cpu_before) = (Instant::now(), cpu_time(&brokers)?);
         for topic in &self.topics {
             self.client.driver().start_producing(topic, Duration::ZERO, None)?;
         }
-        self.stop_and_report_rate(duration)
+        let rate = self.stop_and_report_rate(duration)?;
+        let cores = cpu_time(&brokers)?.saturating_sub(cpu_before).div_duration_f64(begin.elapsed());
+        self.cpu_per_message.borrow_mut().push(1e6 * cores / rate);
+        Ok(rate)
     }
 
     /// Sleeps for `duration`, stops the producers, and returns their total rate in messages per second.

@@ -69,7 +69,7 @@ pub(super) fn await_topics_created(release: &Release) -> Result<()> {
 }
 
 /// Checks that the topic has `expected` write queues on each of the group's three brokers.
-fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()> {
+pub(super) fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()> {
     let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUP, topic));
     let actual = Assertion::TopicSynced.label_error(actual)?;
     Assertion::TopicSynced.check(actual == [expected; 3], || format!("{topic} has {actual:?} queues, not {expected}"))

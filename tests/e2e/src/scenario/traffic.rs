@@ -53,7 +53,7 @@ const DISPATCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A Java test client that produces and consumes on one topic, and verifies delivery after injected faults.
 pub struct Traffic<'a> {
-    release: &'a Release,
+    pub release: &'a Release,
     driver: Driver,
     topic: String,
     /// The longest allowed interval without an acknowledgement.

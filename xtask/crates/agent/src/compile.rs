@@ -29,11 +29,18 @@ pub fn compile_collector_classes(output: &Path) -> Result<()> {
     process::run(ecj.args(project::find_files(&project::agent_path(COLLECTOR_PACKAGE), "java")?))
 }
 
-/// Compiles the ACL provider, the only code that uses RocketMQ's classes.
 pub fn compile_acl_classes(output: &Path) -> Result<()> {
+    compile_against_rocketmq("src/dev/rmq/acl", output)
+}
+
+pub fn compile_replication_guard_classes(output: &Path) -> Result<()> {
+    compile_against_rocketmq("src/dev/rmq/store", output)
+}
+
+fn compile_against_rocketmq(package: &str, output: &Path) -> Result<()> {
     let mut ecj = eclipse_compiler_command(output)?;
     ecj.arg("-cp").arg(std::env::join_paths(tools::ROCKETMQ.fetch_jars()?)?);
-    process::run(ecj.args(project::find_files(&project::agent_path("src/dev/rmq/acl"), "java")?))
+    process::run(ecj.args(project::find_files(&project::agent_path(package), "java")?))
 }
 
 /// Compiles tests and the classes that they use, with the same compiler and options as the jar.

@@ -20,6 +20,10 @@ const JARS: [(&str, BuildJar); 3] =
 const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
 const NESTED_JAR_PATH: &str = "dev/rmq/agent/classes.jar";
 
+/// The file through which RocketMQ's `ServiceProvider` finds the replication guard.
+const GUARD_SERVICE_PATH: &str =
+    "META-INF/service/org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener";
+
 const AGENT_MANIFEST: &str = "\
 Manifest-Version: 1.0
 Main-Class: dev.rmq.agent.Launcher
@@ -55,13 +59,15 @@ pub fn verify_committed_jars() -> Result<()> {
     Ok(())
 }
 
-/// Builds the agent's jar: the manifest, the launcher class, and a nested jar with all other classes.
+/// Builds the agent's jar: the manifest, the launcher, the replication guard, and a nested jar with all other classes.
 /// The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
 fn build_agent() -> Result<Vec<u8>> {
     let entries = class_entries(compile::compile_agent_classes)?;
     let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
     outer.extend(launcher);
+    outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
+    outer.extend(class_entries(compile::compile_replication_guard_classes)?);
     outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
     zip::build_archive(&outer, Method::Deflated)
 }

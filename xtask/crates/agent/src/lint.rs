@@ -22,7 +22,13 @@ pub fn run_shellcheck() -> Result<()> {
     process::run(
         Command::new("shellcheck").arg("--norc").args(project::find_files(&project::agent_path("scripts"), "sh")?),
     )?;
-    let scripts = ["templates/wait-for-broker.sh", "tests/tools/kubectl/kubectl", ".github/kind/failover.sh"];
+    let scripts = [
+        "templates/topics.sh",
+        "templates/controller-liveness.sh",
+        "templates/wait-for-broker.sh",
+        "tests/tools/kubectl/kubectl",
+        ".github/kind/failover.sh",
+    ];
     process::run(
         Command::new("shellcheck").args(["--norc", "--shell=bash"]).args(scripts).current_dir(process::project_root()),
     )

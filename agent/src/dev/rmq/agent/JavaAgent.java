@@ -13,8 +13,9 @@ import java.util.Random;
  * The entry point inside a server's JVM: {@code -javaagent:rmq-agent.jar=broker[,election]} or
  * {@code =proxy}.
  *
- * <p>It starts daemon threads that use the server's port like any client. It does not transform or
- * call any RocketMQ class, and an error in it does not stop the server.
+ * <p>It starts daemon threads that use the server's port like any client. They call no RocketMQ
+ * class, and an error in them does not stop the server. The option also puts {@code dev.rmq.store}
+ * on the class path.
  */
 public final class JavaAgent {
     private static final int RETRY_MS = 2000;

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The coordinator container: {@code watch "SWITCHES THAT ARE OFF" [--copy-offsets]}. */
+/** The coordinator container: {@code watch [--tasks=TASK,...] [--copy-offsets]}. */
 final class Sidecar {
     private static final int EPOCH_INTERVAL_S = 1;
     private static final int OFFSET_INTERVAL_S = 10;
@@ -26,28 +26,42 @@ final class Sidecar {
 
     static void run(List<String> arguments)
             throws IOException, GeneralSecurityException, InterruptedException {
-        Set<String> words = new HashSet<>(Arrays.asList(String.join(" ", arguments).split(" ")));
+        Set<String> disabled = disabledTasks(arguments);
         Pod pod = new Pod("");
         Client client = Client.forPod();
         Group group = pod.group();
         EventLoop loop = new EventLoop(client, pod);
         String podIp = InetAddress.getByName(System.getenv("POD_IP")).getHostAddress();
         Coordinator coordinator =
-                new Coordinator(group, podIp, words, new Random().nextLong(), loop);
+                new Coordinator(group, podIp, disabled, new Random().nextLong(), loop);
 
         // Large responses and the store's disk are slow, so they stay off the loop's thread.
         ScheduledExecutorService background = Executors.newScheduledThreadPool(2, Client::daemon);
-        if (words.contains("--copy-offsets")) {
+        if (arguments.contains("--copy-offsets")) {
             OffsetSync offsets = new OffsetSync(client, pod::log);
             Runnable round = guarded(pod, () -> pod.reloadGroup(offsets::run));
             background.scheduleAtFixedRate(round, 1, OFFSET_INTERVAL_S, TimeUnit.SECONDS);
         }
-        if (!words.contains("epochs") && !group.controllers.isEmpty()) {
+        if (!disabled.contains("epochs") && !group.controllers.isEmpty()) {
             EpochFile file = new EpochFile(Paths.get(pod.config().getProperty("storePathRootDir")));
             Runnable check = guarded(pod, () -> checkEpochs(file, loop, coordinator));
             background.scheduleWithFixedDelay(check, 0, EPOCH_INTERVAL_S, TimeUnit.SECONDS);
         }
         loop.run(coordinator, () -> {});
+    }
+
+    /** A positional argument lists disabled tasks. Users' patches may still pass it. */
+    static Set<String> disabledTasks(List<String> arguments) {
+        Set<String> disabled = new HashSet<>();
+        for (String argument : arguments) {
+            List<String> words = Arrays.asList(argument.split("[ =,]"));
+            for (String task : new String[] {"election", "copying", "masters", "epochs"}) {
+                if (words.contains(task) != argument.startsWith("--tasks=")) {
+                    disabled.add(task);
+                }
+            }
+        }
+        return disabled;
     }
 
     private static void checkEpochs(EpochFile file, EventLoop loop, Coordinator coordinator) {

@@ -43,6 +43,7 @@ public final class Coordinator extends StateMachine {
 
     private long termAt = NEVER;
     private Failover failover;
+    private GuardCheck guardCheck;
     private SwitchoverRequests switchoverRequests;
     private long masterReachableAt = NEVER;
     private long replicatingAt = NEVER;
@@ -117,14 +118,15 @@ public final class Coordinator extends StateMachine {
         boolean hasStatus = local.status != null && local.status.requestedAt == answeredAt;
         boolean isMaster = hasStatus && local.status.isMaster;
         Member master = group.find(state.master);
-        if (isEnabled("election")) {
+        if (isEnabled("election") && group.canFence) {
             boolean isCandidate =
                     master != null
                             && hasStatus
                             && !isMaster
                             && !group.isSelf(state.master)
                             && state.inSync.containsKey(group.self.advertised);
-            watchMaster(isCandidate ? master : null);
+            boolean isGuarded = master != null && guardCheck.step(master);
+            watchMaster(isCandidate && isGuarded ? master : null);
             watchSwitchoverRequests(isCandidate ? master : null, state);
         }
         if (master != null && controllers.after(now - 2 * DEGRADED_INTERVAL_MS) != null) {
@@ -185,6 +187,7 @@ public final class Coordinator extends StateMachine {
             termAt = now;
             alertAt = now;
             failover = null;
+            guardCheck = new GuardCheck(this);
             switchoverRequests = null;
             outOfSync.clear();
             masterReachableAt = now;

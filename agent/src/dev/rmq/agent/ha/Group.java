@@ -33,6 +33,9 @@ public final class Group {
     /** With ACL, brokers reject the controllers' notifications, which are not signed. */
     final boolean hasAcl;
 
+    /** False if brokers reject the config change that fences them. */
+    final boolean canFence;
+
     /** Creates a group from this Pod's broker.conf. */
     public Group(String pod, Properties config, List<Member> members) {
         this.members = members;
@@ -47,6 +50,9 @@ public final class Group {
         slaveTimeoutMillis = number(config, "slaveTimeout", 3000);
         haHeartbeatMillis = number(config, "haSendHeartbeatInterval", 5000);
         hasAcl = Boolean.parseBoolean(config.getProperty("authenticationEnabled"));
+        canFence =
+                !(";" + config.getProperty("configBlackList", "").trim() + ";")
+                        .contains(";minInSyncReplicas;");
     }
 
     /** Returns the member that a broker.conf describes. */

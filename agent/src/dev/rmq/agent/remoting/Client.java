@@ -7,6 +7,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
@@ -208,6 +209,9 @@ public final class Client implements Transport {
             // The other idle connections to this server are probably dead too.
             for (Connection dead = connection; dead != null; dead = pool(address).poll()) {
                 dead.close();
+            }
+            if (e instanceof ProtocolException) {
+                return Response.error(e.getMessage());
             }
             return Response.of(Outcome.NO_RESPONSE);
         }

@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,13 +16,15 @@ import java.util.Map;
 /**
  * One connection, with one request in flight at a time.
  *
- * <p>A frame is its length, the header's length, a JSON header and the body.
+ * <p>A frame is its length, the header's format (one byte) and length (three), the header and the
+ * body.
  */
 final class Connection {
     /** RocketMQ's own limit. */
     private static final int MAX_FRAME_BYTES = 16 << 20;
 
     private static final int RESPONSE_FLAG = 1;
+    private static final int BINARY_FORMAT = 1;
 
     private final Socket tcp;
     private DataInputStream input;
@@ -58,14 +61,19 @@ final class Connection {
     private Response readResponse() throws IOException {
         while (true) {
             int length = input.readInt();
-            int headerLength = input.readInt();
-            if (length < 4
-                    || length > MAX_FRAME_BYTES
-                    || headerLength < 0
-                    || headerLength > length - 4) {
+            int formatAndLength = input.readInt();
+            int format = formatAndLength >>> 24;
+            int headerLength = formatAndLength & 0xffffff;
+            if (length < 4 || format > BINARY_FORMAT || headerLength > length - 4) {
+
                 throw new IOException("invalid frame");
             }
-            Json header = Json.parse(read(headerLength));
+            if (length > MAX_FRAME_BYTES) {
+                throw new ProtocolException(
+                        "the response has " + length + " bytes; the limit is " + MAX_FRAME_BYTES);
+            }
+            byte[] head = read(headerLength);
+            Json header = format == BINARY_FORMAT ? BinaryHeader.decode(head) : Json.parse(head);
             byte[] body = read(length - 4 - headerLength);
             boolean isResponse = (header.get("flag").number(0) & RESPONSE_FLAG) != 0;
             if (isResponse && header.get("opaque").number(-1) == opaque) {

@@ -22,8 +22,8 @@ public final class RequestCode {
     public static final int GET_ALL_SUBSCRIPTIONGROUP_CONFIG = 201;
     public static final int WIPE_WRITE_PERM_OF_BROKER = 205;
     public static final int GET_ALL_TOPIC_LIST_FROM_NAMESERVER = 206;
+    public static final int GET_CONSUME_STATS = 208;
     public static final int GET_KVLIST_BY_NAMESPACE = 219;
-    public static final int GET_BROKER_CONSUME_STATS = 317;
     public static final int EXCHANGE_BROKER_HA_INFO = 906;
     public static final int GET_BROKER_HA_STATUS = 907;
     public static final int CONTROLLER_ELECT_MASTER = 1002;

@@ -56,6 +56,11 @@ public final class Response {
         return new Response(outcome, -1, "", Json.parse("{}"), new byte[0], 0);
     }
 
+    /** Returns RocketMQ's SYSTEM_ERROR, for a response that arrived but cannot be used. */
+    static Response error(String remark) {
+        return new Response(1, remark, Json.parse("{}"), new byte[0], 0);
+    }
+
     /** Returns true if the server responded, even with an error. */
     public boolean isAnswered() {
         return outcome == Outcome.ANSWERED;

@@ -52,15 +52,14 @@ final class Backlog {
     }
 
     private void addConsumerLag() {
-        Request request = new Request(RequestCode.GET_BROKER_CONSUME_STATS).with("isOrder", false);
+        List<String> groups = new ArrayList<>();
+        context.forEachConsumerGroup(address, (group, config) -> groups.add(group));
         Map<String, Long> lags = new TreeMap<>();
-        for (Json groups :
-                member(context.fetch(address, request).json(), "consumeStatsList").items()) {
-            for (Map.Entry<String, Json> group : groups.members().entrySet()) {
-                for (Json stats : group.getValue().items()) {
-                    sumLag(group.getKey(), member(stats, "offsetTable"), lags);
-                }
-            }
+        // The request for all groups at once omits queues that are readable but not writable.
+        for (String group : groups) {
+            Request request =
+                    new Request(RequestCode.GET_CONSUME_STATS).with("consumerGroup", group);
+            sumLag(group, member(context.fetch(address, request).json(), "offsetTable"), lags);
         }
         for (Map.Entry<String, Long> lag : lags.entrySet()) {
             lines.add(lag.getKey() + ": lag " + lag.getValue());
@@ -100,8 +99,16 @@ final class Backlog {
                         context.fetch(address, new Request(RequestCode.GET_BROKER_RUNTIME_INFO))
                                 .json(),
                         "table");
-        // RocketMQ 4 has no timer messages.
-        long count = Math.max(0, Context.integer(address, stats.get("timerCongestNum").text("0")));
+        Response config = context.call(address, new Request(RequestCode.GET_BROKER_CONFIG));
+        if (Boolean.parseBoolean(config.property("timerRocksDBEnable"))) {
+            throw new Failure(
+                    address + " keeps timer messages in RocksDB, and does not count them");
+        }
+        long count = 0;
+        // A timer message waits in a queue, and then in the timer wheel. RocketMQ 4 has neither.
+        for (String key : new String[] {"timerOffsetBehind", "timerCongestNum"}) {
+            count += Math.max(0, Context.integer(address, stats.get(key).text("0")));
+        }
         int levels = context.setting(address, "messageDelayLevel").split(" ").length;
         for (int queue = 0; queue < levels; queue++) {
             // The value is "delivered,stored". RocketMQ 4 omits a level until its first delivery.

@@ -5,6 +5,7 @@ import static dev.rmq.agent.ha.Servers.MASTER;
 import static dev.rmq.agent.ha.Servers.RECEIVING;
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_ELECT_MASTER;
 import static dev.rmq.agent.remoting.RequestCode.EXCHANGE_BROKER_HA_INFO;
+import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CONFIG;
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_HA_STATUS;
 import static dev.rmq.agent.remoting.RequestCode.GET_KV_CONFIG;
 import static dev.rmq.agent.remoting.RequestCode.NOTIFY_BROKER_ROLE_CHANGED;
@@ -32,11 +33,12 @@ import java.util.function.Consumer;
 /** Single decisions of the sidecar of b1. The simulation tests how they interact. */
 public class CoordinatorTest {
     private Servers servers = new Servers();
+    private String setting = "";
 
     private Coordinator start(String podIp, String... disabled) {
         return servers.drive(
                 new Coordinator(
-                        Servers.group("b1"),
+                        Servers.group("b1", setting),
                         podIp,
                         new HashSet<>(Arrays.asList(disabled)),
                         0,
@@ -50,6 +52,7 @@ public class CoordinatorTest {
                 .status(LOCAL, Servers.replica(0, 60))
                 .status("b2:10911", Servers.replica(0, 50));
         servers.respond("n0:9876", PUT_KV_CONFIG, "").respond("n0:9876", GET_KV_CONFIG, "");
+        servers.respond("b0:10911", GET_BROKER_CONFIG, "rmqReplicationGuard=true\n");
     }
 
     private static Response value(String value) {
@@ -68,6 +71,24 @@ public class CoordinatorTest {
     }
 
     @Test
+    public void aHigherSlaveTimeoutExtendsTheWait() {
+        setting = "slaveTimeout=8000";
+        loseMaster();
+        servers.run(9500);
+        assertEquals(0, servers.sent(CONTROLLER_ELECT_MASTER).size());
+        servers.run(2000);
+        assertFalse(servers.sent(CONTROLLER_ELECT_MASTER).isEmpty());
+    }
+
+    @Test
+    public void doesNotElectIfTheMasterCannotFenceItself() {
+        setting = "configBlackList=brokerConfigPath;minInSyncReplicas";
+        loseMaster();
+        servers.run(10_000);
+        assertEquals(0, servers.sent(CONTROLLER_ELECT_MASTER).size());
+    }
+
+    @Test
     public void leavesTheElectionToTheControllersWhenEvidenceIsMissing() {
         Map<String, Consumer<Servers>> cases = new LinkedHashMap<>();
         cases.put(
@@ -76,6 +97,12 @@ public class CoordinatorTest {
         cases.put(
                 "the master does not resolve",
                 s -> s.respond("b0:10911", TCP_PROBE, Response.of(Outcome.UNRESOLVED)));
+        cases.put(
+                "the master has no replication guard",
+                s -> s.respond("b0:10911", GET_BROKER_CONFIG, "brokerId=0\n"));
+        cases.put(
+                "the master's config is unknown",
+                s -> s.respond("b0:10911", GET_BROKER_CONFIG, Response.of(Outcome.UNREACHABLE)));
         cases.put("another replica receives data", s -> s.status("b2:10911", RECEIVING));
         cases.put("another replica is a master", s -> s.status("b2:10911", MASTER));
         cases.put("another replica has more", s -> s.status("b2:10911", Servers.replica(0, 61)));

@@ -171,6 +171,31 @@ public class ClientTest {
     }
 
     @Test
+    public void readsAResponseWithABinaryHeader() throws Exception {
+        MockServer server =
+                serve(
+                        peer -> {
+                            peer.readRequest();
+                            ByteBuffer frame =
+                                    ByteBuffer.allocate(44).putInt(40).putInt(1 << 24 | 32);
+                            frame.putShort((short) 22).put((byte) 0).putShort((short) 500);
+                            frame.putInt((int) peer.header.get("opaque").number(-1)).putInt(1);
+                            frame.putInt(3).put("why".getBytes(UTF_8));
+                            frame.putInt(8)
+                                    .putShort((short) 1)
+                                    .put((byte) 'k')
+                                    .putInt(1)
+                                    .put((byte) 'v');
+                            peer.write(frame.put("body".getBytes(UTF_8)).array());
+                        });
+
+        Response response = call(server, PING, LONG_MS);
+        assertEquals("rejected the request (code 22): why", response.problem());
+        assertEquals("v", response.fields.get("k").text(""));
+        assertEquals("body", response.text());
+    }
+
+    @Test
     public void skipsServerRequestsAndResponsesToOtherRequests() throws Exception {
         MockServer server =
                 serve(
@@ -268,14 +293,27 @@ public class ClientTest {
     }
 
     @Test
+    public void aResponseAboveTheLimitIsReportedWithItsSize() throws Exception {
+        MockServer server =
+                serve(
+                        peer -> {
+                            peer.readRequest();
+                            peer.write(lengths((16 << 20) + 1, 2));
+                        });
+
+        Response response = call(server, PING, LONG_MS);
+        assertFalse(response.isSuccess());
+        assertEquals("the response has 16777217 bytes; the limit is 16777216", response.remark);
+    }
+
+    @Test
     public void invalidFramesFailWithoutWaitingForTheDeadline() throws Exception {
         byte[][] frames = {
-            lengths((16 << 20) + 1, 2),
-            lengths(Integer.MAX_VALUE, 2),
             lengths(-1, 2),
             lengths(0, 0),
             lengths(10, 7),
             lengths(10, -1),
+            lengths(4, 1 << 24),
             MockServer.frame("{\"code\":", new byte[0]),
             "HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8)
         };

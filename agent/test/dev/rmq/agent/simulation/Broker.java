@@ -51,6 +51,7 @@ final class Broker extends Jvm {
         config.clear();
         config.put("brokerIP2", name);
         config.put("brokerPermission", "6");
+        config.put("rmqReplicationGuard", String.valueOf(cluster.hasAgents));
         configure("minInSyncReplicas=" + cluster.schedule.minInSyncReplicas);
         replicas = new ReplicasManager(this);
         ha = new HaService(this);

@@ -1,23 +1,32 @@
 package dev.rmq.agent.simulation;
 
+import dev.rmq.store.Electable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /**
  * The sending side of replication: AutoSwitchHAService, GroupTransferService and CommitLog's
  * in-sync check. As in RocketMQ, a broker of any role accepts replication connections.
+ *
+ * <p>With agents, it calls the production {@link Electable} wherever GuardedHaService does.
  */
 final class HaService {
     static final int HEARTBEAT_MS = 500;
     static final int HOUSEKEEPING_MS = 5000;
     static final int SLAVE_TIMEOUT_MS = 3000;
     private static final int MAX_TIME_NOT_CAUGHT_UP_MS = 5000;
+
+    /** A proposal that the guard narrows to the electable brokers when it is sent. */
+    private static final int ALL_ELECTABLE = 0xfe;
 
     private final Broker broker;
     private final Scheduler scheduler;
@@ -34,7 +43,12 @@ final class HaService {
 
     private int confirmOffset;
 
+    /** Null without the replication guard. */
+    private final Electable electable;
+
     HaService(Broker broker) {
+        boolean isGuarded = broker.cluster.hasAgents && !broker.cluster.schedule.hasInertGuard;
+        electable = isGuarded ? new Electable() : null;
         this.broker = broker;
         scheduler = broker.scheduler;
     }
@@ -48,7 +62,13 @@ final class HaService {
         }
         broker.log.add(message);
         broker.cluster.ledger.onStored(message, broker);
-        waiting.add(new Send(message, broker.log.size(), scheduler.now + SLAVE_TIMEOUT_MS, reply));
+        waiting.add(
+                new Send(
+                        message,
+                        broker.replicas.masterEpoch,
+                        broker.log.size(),
+                        scheduler.now + SLAVE_TIMEOUT_MS,
+                        reply));
         connections.forEach(this::transfer);
         completeSends();
     }
@@ -59,13 +79,57 @@ final class HaService {
             if (!isLate && !isReplicated(waiting.peek().offset)) {
                 return;
             }
-            waiting.poll().reply.accept(!isLate);
+            Send send = waiting.poll();
+            send.reply.accept(!isLate && (electable == null || isSafe(send)));
         }
+    }
+
+    private boolean isSafe(Send send) {
+        return electable.isSafe(brokersAt(send.offset), broker.cluster.schedule.minInSyncReplicas)
+                && broker.replicas.isMaster()
+                && broker.replicas.masterEpoch == send.epoch;
+    }
+
+    private Set<Long> brokersAt(int offset) {
+        int members = broker.bit;
+        for (HaConnection connection : connections) {
+            members |= connection.ackOffset >= offset ? connection.replica.bit : 0;
+        }
+        return ids(members);
+    }
+
+    private static Set<Long> ids(int members) {
+        Set<Long> ids = new HashSet<>();
+        for (int rest = members; rest != 0; rest &= rest - 1) {
+            ids.add((long) Integer.numberOfTrailingZeros(rest));
+        }
+        return ids;
+    }
+
+    private static int bits(Set<Long> ids) {
+        int members = 0;
+        for (long id : ids) {
+            members |= 1 << id;
+        }
+        return members;
+    }
+
+    private int required() {
+        return electable == null ? syncStateSet | proposed : bits(electable.brokers());
+    }
+
+    /** Returns the set to send to the controller now, or 0 to send nothing. */
+    int updateProposal(int members) {
+        if (electable == null) {
+            return members;
+        }
+        Set<Long> updated = electable.update(ids(members), brokersAt(Integer.MIN_VALUE), broker.id);
+        return electable.isConfirmed(updated) ? 0 : bits(updated);
     }
 
     /** This ignores minInSyncReplicas: a set that has shrunk to the master acknowledges alone. */
     private boolean isReplicated(int offset) {
-        int required = syncStateSet | proposed;
+        int required = required();
         int replicas = 1;
         for (HaConnection connection : connections) {
             if ((required & connection.replica.bit) != 0 && connection.ackOffset >= offset) {
@@ -87,6 +151,9 @@ final class HaService {
     }
 
     void setSyncStateSet(int members) {
+        if (electable != null) {
+            electable.confirm(ids(members));
+        }
         confirmed = members;
         syncStateSet = members;
         proposed = 0;
@@ -95,9 +162,13 @@ final class HaService {
     }
 
     private void propose(int members) {
+        boolean isGuardedJoin = electable != null && (members & ~syncStateSet) != 0;
+        if (isGuardedJoin) {
+            electable.propose(ids(members));
+        }
         proposed = members;
         if (broker.replicas.isMaster()) {
-            broker.replicas.report(members);
+            broker.replicas.report(isGuardedJoin ? ALL_ELECTABLE : members);
         }
     }
 
@@ -112,7 +183,7 @@ final class HaService {
         }
         if (members != syncStateSet) {
             propose(members);
-        } else if (members != confirmed) {
+        } else if (electable == null ? members != confirmed : updateProposal(members) != 0) {
             broker.replicas.report(members);
         }
     }
@@ -147,10 +218,11 @@ final class HaService {
     }
 
     private void updateConfirmOffset() {
-        int missing = (syncStateSet | proposed) & ~broker.bit;
+        int required = required();
+        int missing = required & ~broker.bit;
         int offset = broker.log.size();
         for (HaConnection connection : connections) {
-            if (((syncStateSet | proposed) & connection.replica.bit) != 0) {
+            if ((required & connection.replica.bit) != 0) {
                 missing &= ~connection.replica.bit;
                 offset = connection.ackOffset > 0 ? Math.min(offset, connection.ackOffset) : offset;
             }
@@ -190,7 +262,11 @@ final class HaService {
     void close(HaConnection connection) {
         if (connections.remove(connection)) {
             connection.toReplica.send(() -> connection.client.onClose(connection));
-            if ((syncStateSet & connection.replica.bit) != 0) {
+            if (electable != null) {
+                if (broker.replicas.isMaster()) {
+                    broker.replicas.report(ALL_ELECTABLE);
+                }
+            } else if ((syncStateSet & connection.replica.bit) != 0) {
                 int remaining = syncStateSet & ~connection.replica.bit;
                 syncStateSet = broker.cluster.schedule.shrinksLocally ? remaining : syncStateSet;
                 propose(remaining);
@@ -233,11 +309,13 @@ final class HaService {
 
     private static final class Send {
         final int message;
+        final int epoch;
         final int offset;
         final long deadline;
         final Consumer<Boolean> reply;
 
-        Send(int message, int offset, long deadline, Consumer<Boolean> reply) {
+        Send(int message, int epoch, int offset, long deadline, Consumer<Boolean> reply) {
+            this.epoch = epoch;
             this.message = message;
             this.offset = offset;
             this.deadline = deadline;

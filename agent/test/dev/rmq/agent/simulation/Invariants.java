@@ -2,9 +2,7 @@ package dev.rmq.agent.simulation;
 
 import dev.rmq.agent.remoting.Request;
 
-import java.util.EnumSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Checks each request of an agent against the true state of the cluster. */
@@ -15,16 +13,9 @@ final class Invariants {
     /** Evidence of a failure must be newer than this. */
     private static final int EVIDENCE_MS = 1500;
 
-    /** The silence before an early election. */
-    private static final int SILENCE_MS = 5000;
-
-    private static final int MAX_DELAY_MS = 3000;
     private static final int SWITCHOVER_MS = 25_000;
 
     final Map<Rule, String> violations = new TreeMap<>();
-
-    /** The assumptions that did not hold in this run. */
-    final Set<Assumption> broken = EnumSet.noneOf(Assumption.class);
 
     private final Cluster cluster;
 
@@ -47,10 +38,6 @@ final class Invariants {
             agent.fencedMasterAt = cluster.scheduler.now;
         }
         if (request.code == Wire.ELECT_MASTER
-                && cluster.network.delay(agent.jvm.node, server.node) > MAX_DELAY_MS) {
-            broken.add(Assumption.ELECTION_ARRIVES_IN_TIME);
-        }
-        if (request.code == Wire.ELECT_MASTER
                 && cluster.scheduler.now - agent.fencedMasterAt > SWITCHOVER_MS) {
             onEarlyElection(agent.jvm, cluster.master());
         }
@@ -68,9 +55,6 @@ final class Invariants {
 
     private void onEarlyElection(Jvm elector, Broker master) {
         Network network = cluster.network;
-        if (master.wasPaused(SILENCE_MS)) {
-            broken.add(Assumption.UNREACHABLE_MASTER_RUNS);
-        }
         if (!master.wasRunning(WITNESS_MS)
                 || !master.isListening()
                 || !master.replicas.isMaster()

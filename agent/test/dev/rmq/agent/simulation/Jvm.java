@@ -26,7 +26,6 @@ class Jvm {
     private int outages;
     private int pauses;
     private long runningSince;
-    private long resumedAt = Long.MIN_VALUE / 2;
 
     Jvm(Cluster cluster, String name, int node) {
         this.cluster = cluster;
@@ -80,7 +79,6 @@ class Jvm {
     /** Threads resume in any order, and each handles its own input in order. */
     final void resume() {
         if (--pauses == 0) {
-            resumedAt = scheduler.now;
             runningSince = scheduler.now;
             List<List<Runnable>> threads = new ArrayList<>(queuedByThread.values());
             queuedByThread.clear();
@@ -96,10 +94,6 @@ class Jvm {
 
     final boolean wasRunning(int millis) {
         return isRunning() && scheduler.now - runningSince >= millis;
-    }
-
-    final boolean wasPaused(int millis) {
-        return isUp && (pauses > 0 || scheduler.now - resumedAt < millis);
     }
 
     final boolean reaches(Jvm other) {

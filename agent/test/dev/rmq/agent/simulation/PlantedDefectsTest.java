@@ -43,9 +43,20 @@ public class PlantedDefectsTest {
     }
 
     @Test
+    public void pausedMasterWithoutTheReplicationGuard() {
+        Seeds.find(
+                "a loss",
+                100,
+                seed -> new Schedule(seed).withInertGuard().then(Fault.VM_PAUSE, 5000, 9000),
+                schedule -> Run.withAgents(schedule).violations().containsKey(Rule.NO_LOSS));
+    }
+
+    @Test
     public void switchoverWithoutAFence() {
         assertCaught(
-                Defects::noFence, Rule.NO_LOSS, seed -> new Schedule(seed).then(Fault.MASTER_STOP));
+                Defects::noFence,
+                Rule.NO_LOSS,
+                seed -> new Schedule(seed).withInertGuard().then(Fault.MASTER_STOP));
     }
 
     @Test
@@ -53,7 +64,7 @@ public class PlantedDefectsTest {
         assertCaught(
                 Defects::noLease,
                 Rule.NO_LOSS,
-                seed -> new Schedule(seed).then(Fault.MASTER_ISOLATED));
+                seed -> new Schedule(seed).withInertGuard().then(Fault.MASTER_ISOLATED));
     }
 
     @Test

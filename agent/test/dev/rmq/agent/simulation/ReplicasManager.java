@@ -187,9 +187,13 @@ final class ReplicasManager {
             nextReport = members;
             return;
         }
-        isReporting = true;
         nextReport = 0;
-        SyncState proposal = new SyncState(broker, masterEpoch, members, membersEpoch);
+        int updated = broker.ha.updateProposal(members);
+        if (updated == 0) {
+            return;
+        }
+        isReporting = true;
+        SyncState proposal = new SyncState(broker, masterEpoch, updated, membersEpoch);
         askLeader(
                 (controller, reply) -> controller.alterSyncStateSet(proposal, reply),
                 state -> {

@@ -2,11 +2,7 @@ package dev.rmq.agent.simulation;
 
 /** The properties that every run must have. */
 enum Rule {
-    /**
-     * No election, demotion or replication source that an agent chose loses an acknowledged
-     * message, while each {@link Assumption} holds. That RocketMQ alone would also lose one is no
-     * excuse.
-     */
+    /** No acknowledged message is lost, whether or not RocketMQ alone would lose it. */
     NO_LOSS,
 
     /** Agents neither fence, replace nor restart a broker while brokers and network are intact. */

@@ -45,9 +45,8 @@ final class Run {
 
     static Run withDefect(Schedule schedule, Supplier<Defect> defects) {
         Run run = new Run(schedule, defects, 0);
-        String loss = run.lossByAgent();
-        if (loss != null && run.cluster.invariants.broken.isEmpty()) {
-            run.cluster.invariants.violate(Rule.NO_LOSS, loss);
+        if (!run.lost.isEmpty()) {
+            run.cluster.invariants.violate(Rule.NO_LOSS, run.describeLoss());
         }
         return run;
     }
@@ -93,15 +92,14 @@ final class Run {
         return null;
     }
 
-    /** Describes a loss that an agent's action caused, or returns null if there is none. */
-    String lossByAgent() {
+    private String describeLoss() {
         for (int message : lost.stream().toArray()) {
             String cause = cluster.ledger.cause(message);
             if (cause != null) {
                 return "message " + message + " is lost because " + cause;
             }
         }
-        return null;
+        return "messages " + lost + " are lost";
     }
 
     Map<Rule, String> violations() {

@@ -7,9 +7,6 @@ import org.junit.Test;
 
 /** Checks every {@link Rule} on the production state machines, under seeded faults. */
 public class SafetyTest {
-    /** RocketMQ's own losses are races, so one run without agents may miss them. */
-    private static final int TIMINGS = 50;
-
     @Test
     public void mixedFaults() {
         Seeds.check(900, seed -> Schedule.mixed(seed, Fault.ALL));
@@ -39,21 +36,30 @@ public class SafetyTest {
                                 .atElection(Fault.ALL));
     }
 
-    /** Covers indirect causes, which {@link Ledger} cannot attribute to an agent. */
     @Test
-    public void singleFaultLosesMessagesOnlyIfItCanWithoutAgents() {
-        Seeds.check(
-                300,
-                seed -> new Schedule(seed).thenAny(Fault.ALL),
-                run -> {
-                    boolean isExplained =
-                            run.lost.isEmpty() || !run.cluster.invariants.broken.isEmpty();
-                    for (int timing = 0; timing < TIMINGS && !isExplained; timing++) {
-                        isExplained =
-                                !Run.withoutAgents(run.cluster.schedule, timing).lost.isEmpty();
+    public void pausedVirtualMachines() {
+        Seeds.check(150, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 5000, 9000));
+        Seeds.check(100, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 1000, 60_000));
+        Seeds.check(100, seed -> new Schedule(seed).thenAny(Fault.ALL).then(Fault.VM_PAUSE));
+    }
+
+    /** The request has no deadline, so it can replace a master that has lifted its fence. */
+    @Test
+    public void delayedElection() {
+        Defect delay =
+                (agent, server, request, timeout, done) -> {
+                    if (request.code == Wire.ELECT_MASTER) {
+                        agent.jvm.cluster.delay(agent.jvm.node, server.node, 8000, 10);
                     }
-                    assertTrue("messages " + run.lost + " are lost only with agents", isExplained);
-                });
+                    agent.transmit(server, request, timeout, done);
+                };
+        for (long seed = 0; seed < 100; seed++) {
+            Run run =
+                    Run.withDefect(
+                            new Schedule(seed).then(Fault.MASTER_ISOLATED, 4500, 5500),
+                            () -> delay);
+            assertTrue(run.toString(), run.lost.isEmpty());
+        }
     }
 
     @Test

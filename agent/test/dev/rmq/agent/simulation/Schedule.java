@@ -36,6 +36,9 @@ final class Schedule {
     final List<Integer> nameServerNodes;
     final List<Fault> faults = new ArrayList<>();
 
+    /** A planted defect: brokers report the replication guard, but behave like stock brokers. */
+    boolean hasInertGuard;
+
     /** When the last fault starts. */
     int lastFaultAt = WARM_UP_MS;
 
@@ -76,13 +79,20 @@ final class Schedule {
         return nodes.subList(0, 3);
     }
 
+    Schedule withInertGuard() {
+        hasInertGuard = true;
+        return this;
+    }
+
     Schedule thenAny(Set<Fault> kinds) {
         return then(any(kinds));
     }
 
-    /** Adds a fault of 1 to 20 s. Many end near the time of an early election. */
+    /** Adds a fault of 1 to 20 s, or a VM pause of up to 60 s. Many end near an early election. */
     Schedule then(Fault fault) {
-        return random.nextBoolean() ? then(fault, 3000, 7000) : then(fault, 1000, 20_000);
+        return random.nextBoolean()
+                ? then(fault, 3000, 7000)
+                : then(fault, 1000, fault == Fault.VM_PAUSE ? 60_000 : 20_000);
     }
 
     Schedule then(Fault fault, int shortest, int longest) {

@@ -4,8 +4,8 @@ import static dev.rmq.agent.remoting.RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFI
 import static dev.rmq.agent.remoting.RequestCode.GET_ALL_TOPIC_CONFIG;
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CONFIG;
-import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CONSUME_STATS;
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_RUNTIME_INFO;
+import static dev.rmq.agent.remoting.RequestCode.GET_CONSUME_STATS;
 import static dev.rmq.agent.remoting.RequestCode.GET_MAX_OFFSET;
 import static dev.rmq.agent.remoting.RequestCode.GET_MIN_OFFSET;
 import static dev.rmq.agent.remoting.RequestCode.QUERY_CONSUMER_OFFSET;
@@ -53,8 +53,11 @@ public class BrokerGroupsTest {
         setPermission(address, permission);
         setTopics(address, "orders");
         cluster.respond(address, UPDATE_BROKER_CONFIG, "");
+        cluster.respond(address, GET_CONSUME_STATS, "{\"offsetTable\":{}}");
         cluster.respond(
-                address, GET_BROKER_CONSUME_STATS, "{\"consumeStatsList\":[{\"idle\":[]}]}");
+                address,
+                GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
+                "{\"subscriptionGroupTable\":{\"billing\":{}}}");
         cluster.respond(
                 address,
                 GET_BROKER_RUNTIME_INFO,
@@ -129,7 +132,7 @@ public class BrokerGroupsTest {
         for (String[] expected : cases) {
             setPermission(A, 6);
             setMaxOffsets(A, 1, 52);
-            cluster.respond(A, GET_BROKER_CONSUME_STATS, recorded(expected[0], "consume-stats"));
+            cluster.respond(A, GET_CONSUME_STATS, recorded(expected[0], "consume-stats"));
             cluster.respond(A, GET_BROKER_RUNTIME_INFO, recorded(expected[0], "runtime-info"));
             assertStatus(
                     "a is writable and has a backlog:\n  topic orders, consumer group billing: lag "
@@ -150,11 +153,23 @@ public class BrokerGroupsTest {
                         String.format(queue, 0, 99),
                         String.format(queue, 1, 7),
                         String.format(queue, 2, 8));
+        cluster.respond(A, GET_CONSUME_STATS, "{\"offsetTable\":{" + queues + "}}");
+        assertWaits("topic t, consumer group billing: lag 5\n");
+    }
+
+    @Test
+    public void waitsForTimerMessagesOutsideTheTimerWheel() {
         cluster.respond(
                 A,
-                GET_BROKER_CONSUME_STATS,
-                "{\"consumeStatsList\":[{\"g\":[{\"offsetTable\":{" + queues + "}}]}]}");
-        assertWaits("topic t, consumer group g: lag 5\n");
+                GET_BROKER_RUNTIME_INFO,
+                "{\"table\":{\"scheduleMessageOffset_18\":\"7,7\",\"timerOffsetBehind\":\"3\"}}");
+        assertWaits("3 delayed messages pending");
+        setUp();
+        cluster.respond(
+                A,
+                GET_BROKER_CONFIG,
+                "brokerPermission=4\nmessageDelayLevel=1s\ntimerRocksDBEnable=true");
+        assertWaits("delayed messages unknown: a:10911 keeps timer messages in RocksDB");
     }
 
     @Test
@@ -191,7 +206,8 @@ public class BrokerGroupsTest {
     public void waitContinuesWhileAnyResponseIsMissingRejectedOrMalformed() {
         int[] codes = {
             GET_BROKER_CONFIG,
-            GET_BROKER_CONSUME_STATS,
+            GET_ALL_SUBSCRIPTIONGROUP_CONFIG,
+            GET_CONSUME_STATS,
             GET_BROKER_RUNTIME_INFO,
             GET_MAX_OFFSET,
             GET_MIN_OFFSET,
@@ -214,7 +230,7 @@ public class BrokerGroupsTest {
 
     @Test
     public void statusNamesTheCountThatIsUnknown() {
-        cluster.timeOut(A, GET_BROKER_CONSUME_STATS);
+        cluster.timeOut(A, GET_CONSUME_STATS);
         assertStatus(
                 "a is read-only and may have a backlog:\n"
                         + "  consumer lag unknown: a:10911 did not respond\n");
@@ -347,6 +363,7 @@ public class BrokerGroupsTest {
 
     @Test
     public void metadataPrintsNothingIfARequestFails() {
+        cluster.timeOut(A, GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
         assertEquals(1, run("metadata"));
         assertEquals("", cluster.out());
         assertEquals("a:10911 did not respond\n", cluster.err());

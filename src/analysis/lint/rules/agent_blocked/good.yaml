@@ -1,0 +1,4 @@
+broker:
+  config:
+    configBlackList: brokerConfigPath;fileReservedTime
+    bindAddress: 0.0.0.0

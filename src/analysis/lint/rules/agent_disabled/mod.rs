@@ -1,0 +1,59 @@
+//! What a cluster gives up with `agent.enabled: false`.
+
+use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::memory::{MIB, memory_limit};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
+use crate::values::Mode;
+
+pub(crate) const CODE: Code = Code { number: 417, name: "agent-disabled" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Values(check_values, "other charts have no agent")),
+    manifest_checks: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let Some(agent) = cluster.agent().filter(|agent| !agent.enabled) else { return };
+    let mut consequences = risks(cluster);
+    let severity = if consequences.is_empty() { Severity::Info } else { Severity::Warning };
+    if cluster.proxies.is_some() {
+        consequences.push(msg!("proxies are ready before they have routes"));
+    }
+    if cluster.topics.is_some() {
+        consequences.push(msg!("the topics Job takes seconds per topic"));
+    }
+    if cluster.needs_broker_groups_command() {
+        consequences.push(msg!("the toolbox has no `broker-groups` command"));
+    }
+    let list = consequences.into_iter().reduce(|all, next| msg!("{}; {}", all, next));
+    let list = list.unwrap_or_else(|| msg!("nothing changes, because this cluster does not use it"));
+    let mut finding = agent.warning(CODE, msg!("without the agent, {}", list));
+    finding.severity = severity;
+    diagnostics.push(finding.help("remove `agent.enabled`, or accept this with an `rmq:ignore` comment"));
+}
+
+/// Returns the consequences that can cost messages or availability.
+fn risks(cluster: &Cluster) -> Vec<Message> {
+    let mut risks = Vec::new();
+    if *cluster.mode == Mode::Controller {
+        risks.push(msg!("a failover can lose acknowledged messages and retries"));
+        risks.push(msg!("restarts and node failures pause producers for longer"));
+    }
+    if cluster.has_master_and_replicas() {
+        if cluster.version.replicas_miss_consumer_offsets() {
+            risks.push(msg!("replicas get no consumer offsets, so consumers can receive all messages again"));
+        }
+        risks.push(msg!("a replica is ready before it replicates"));
+    }
+    if !cluster.name_servers.joined.is_empty() {
+        risks.push(msg!("brokers start even if the joined cluster uses their name"));
+    }
+    let job_limit = cluster.topics.as_ref().and_then(|topics| memory_limit(&topics.process.memory.resources));
+    if job_limit.is_some_and(|limit| limit.value < 256 * MIB) {
+        risks.push(msg!("the topics Job needs a memory limit of at least 256Mi"));
+    }
+    risks
+}

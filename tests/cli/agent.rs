@@ -1,0 +1,132 @@
+//! `agent.enabled`, `agent.embed`, and patches that remove a jar.
+
+use support::{CommandOutput, TempDir};
+
+use crate::rmq;
+
+const COMPONENTS: &str = "topics: [{name: a}]\nbroker: {groups: 2}\n";
+const ACL: &str = "acl: {enabled: true, adminSecret: admin}\n";
+const DISABLED: &str = "agent: {enabled: false}\n";
+const SEPARATE: &str = "agent: {embed: false}\n";
+const MODES: [&str; 6] = [
+    "proxy: {enabled: true}\n",
+    "external: {type: nodePort}\nnodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, \
+     {name: c, address: 10.0.0.3}]\n",
+    "namesrv: {join: ['old.example:9876']}\n",
+    "mode: replicated\n",
+    "mode: standalone\n",
+    "mode: dledger\n",
+];
+
+fn run(args: &[&str], values: &str) -> CommandOutput {
+    let dir = TempDir::new().with_file("values.yaml", values);
+    rmq(args.iter().chain(&["-f", "values.yaml"])).current_dir(dir.path()).run()
+}
+
+fn plan(old: &str, new: &str) -> CommandOutput {
+    let dir = TempDir::new().with_file("old.yaml", old).with_file("new.yaml", new);
+    rmq(["plan", "--fail-on-unknown", "old.yaml", "new.yaml"]).current_dir(dir.path()).run()
+}
+
+/// Returns the manifests as an API server would.
+fn live(args: &[&str], values: &str) -> String {
+    run(args, values).stdout.replace("\nmetadata:\n", "\nmetadata:\n  resourceVersion: \"1\"\n")
+}
+
+#[test]
+fn no_mode_has_a_trace_of_a_disabled_agent() {
+    for mode in MODES {
+        let output = run(&["render"], &[mode, COMPONENTS, DISABLED].concat());
+        assert!(output.stdout.contains("kind: Job"), "{mode}{}", output.stderr);
+        for trace in ["rmq-agent", "-javaagent", "binaryData", "name: coordinator", "probe.sh"] {
+            assert!(!output.stdout.contains(trace), "{mode}has {trace}");
+        }
+        assert_eq!(output.stderr.matches("[RMQ417]").count(), 1, "{mode}");
+    }
+}
+
+#[test]
+fn the_acl_provider_does_not_depend_on_the_agent() {
+    let manifests = run(&["render"], &[ACL, DISABLED].concat()).stdout;
+    assert!(manifests.contains("  rmq-acl.jar: ") && !manifests.contains("rmq-agent"));
+}
+
+#[test]
+fn survives_and_plan_agree_with_the_finding() {
+    for input in [DISABLED.to_owned(), run(&["render"], DISABLED).stdout] {
+        assert!(run(&["survives"], &input).stdout.contains("message loss cannot be ruled out (RMQ417)"));
+    }
+    for (settings, loses_messages, loses_offsets) in
+        [("", true, true), ("version: 5.5.1\n", true, false), ("mode: replicated\n", false, true)]
+    {
+        let (old, new) = ([settings, COMPONENTS].concat(), [settings, COMPONENTS, DISABLED].concat());
+        for text in [run(&["render"], &new).stderr, plan(&old, &new).stdout] {
+            assert_eq!(text.contains("can lose acknowledged messages"), loses_messages, "{text}");
+            assert_eq!(text.contains("no consumer offsets"), loses_offsets, "{text}");
+        }
+    }
+}
+
+#[test]
+fn plan_assesses_the_switch_in_both_directions() {
+    for mode in MODES {
+        let (on, off) = ([mode, COMPONENTS].concat(), [mode, COMPONENTS, DISABLED].concat());
+        for output in [plan(&on, &off), plan(&off, &on)] {
+            assert!(output.stdout.contains("Harmless changes"), "{mode}{}", output.stderr);
+            assert!(!output.stdout.to_lowercase().contains("not assessed"), "{mode}{}", output.stdout);
+        }
+    }
+}
+
+#[test]
+fn separate_jars_are_named_and_change_no_other_object() {
+    let separate = run(&["render"], &[ACL, SEPARATE].concat());
+    let embedded = run(&["render"], ACL).stdout;
+    let without_jars: String = embedded.split_inclusive("---\n").filter(|text| !text.contains("binaryData")).collect();
+    assert_eq!(separate.stdout, without_jars);
+    let jars = run(&["render", "--only", "agent", "-o", "name"], &[ACL, SEPARATE].concat()).stdout;
+    assert_eq!(jars.lines().count(), 2);
+    for line in jars.lines() {
+        assert!(separate.stderr.contains(line.strip_prefix("configmap/").unwrap()), "{}", separate.stderr);
+    }
+}
+
+#[test]
+fn plan_reports_a_missing_or_pruned_jar() {
+    let (cluster, jar) = (live(&["render"], SEPARATE), live(&["render", "--only", "agent"], SEPARATE));
+    let complete = cluster.clone() + &jar;
+    assert!(plan(&complete, SEPARATE).stdout.starts_with("No changes"));
+
+    let older = complete.replace("rocketmq-agent-", "rocketmq-agent-old");
+    for old in [&cluster, &older] {
+        assert!(plan(old, SEPARATE).stdout.starts_with("New Pods cannot start without this ConfigMap"));
+    }
+    assert!(plan(&(older + &jar), SEPARATE).stdout.starts_with("Brokers restart"));
+    assert!(
+        plan(&live(&["render"], "{}"), SEPARATE).stdout.starts_with("Pods cannot restart if this object is pruned")
+    );
+}
+
+#[test]
+fn only_names_the_shared_objects_that_it_adds() {
+    assert!(run(&["render", "--only", "broker"], "{}").stderr.contains("components share: rocketmq-agent-"));
+    assert_eq!(run(&["render", "--only", "broker,agent"], "{}").stderr, "");
+    assert_eq!(run(&["render", "--only", "namesrv"], "{}").stderr, "");
+}
+
+#[test]
+fn no_patch_removes_a_jar_silently() {
+    let jar = run(&["render", "--only", "agent", "-o", "name"], "{}").stdout.trim().replace("configmap/", "name: ");
+    let broker = "kind: StatefulSet, component: broker";
+    let container =
+        |fields| format!("strategic: {{spec: {{template: {{spec: {{containers: [{{name: broker, {fields}}}]}}}}}}}}");
+    for (target, patch, expected) in [
+        (broker, container("args: [Main]"), "warning[RMQ068]: `rmq` restores"),
+        (broker, container("command: [sh], args: [mqbroker]"), "warning[RMQ068]: Pods cannot work"),
+        (&jar, "merge: {binaryData: null}".to_owned(), "binaryData[rmq-agent.jar]"),
+        ("kind: ConfigMap", "merge: {binaryData: null}".to_owned(), "applies only to the metadata"),
+    ] {
+        let stderr = run(&["render"], &format!("patches:\n- target: {{{target}}}\n  {patch}\n")).stderr;
+        assert!(stderr.contains(expected), "{patch}\n{stderr}");
+    }
+}

@@ -1,0 +1,115 @@
+//! Clusters with `agent.enabled: false`, and switching the agent on and off.
+
+use anyhow::{Context, Result, ensure};
+
+use super::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, run_in_toolbox};
+use super::gaps::{MAX_UNTUNED_SEND_GAP, disconnect_master};
+use super::harness::{BROKER_GROUP, Harness, THREE_NODES_ARGS, await_cluster_ready, check_smoke_test};
+use super::topics::{await_topics_created, check_queue_count};
+use super::traffic::{ClientKind, Traffic};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "agent-off",
+    description: "a cluster with ACL and without the agent creates topics, fails over and restarts; switching the agent \
+            on and off loses no message",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5],
+    run,
+};
+
+pub const OTHER_MODES: Scenario = Scenario {
+    name: "agent-off-modes",
+    description: "without the agent, `dledger` and `replicated` clusters on node ports start and create their topics",
+    run: run_other_modes,
+    ..SCENARIO
+};
+
+/// The brokers respond with binary headers, which the agent must read once it is switched on.
+const SETTINGS: &str =
+    "agent.enabled=false,groups[0].name=billing,broker.jvm.options[0]=-Drocketmq.serialize.type=ROCKETMQ";
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", SETTINGS];
+    let release = Release::prepare(&harness.testbed, "stock", &arguments, |_| Ok(()))?;
+    add_password_secrets(&release)?;
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
+    await_cluster_ready(&release, measured)?;
+    await_topics_created(&release)?;
+    check_smoke_test(&release)?;
+    check_updates_keep_settings(&release)?;
+
+    let user = ClientKind::direct_user(&release, ["orders", ORDERS_PASSWORD]);
+    let mut traffic = Traffic::connect_to_topic(&release, TOPIC, &user)?;
+    traffic.max_send_gap = MAX_UNTUNED_SEND_GAP;
+    traffic.await_first_message()?;
+    traffic = traffic.start_workload()?;
+    await_steady_state(&release, &traffic)?;
+    traffic.record_fault("kill -9 of the master")?;
+    faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
+    await_steady_state(&release, &traffic)?;
+    traffic.record_fault("the master is cut off")?;
+    disconnect_master(&release, measured)?;
+    await_steady_state(&release, &traffic)?;
+    traffic.record_fault("rolling restart")?;
+    Assertion::Rollout.label_error(faults::rolling_restart(&release, "broker"))?;
+    await_steady_state(&release, &traffic)?;
+
+    // This is the order of docs/guides/gitops.md: first the jars, then the Pods that mount them.
+    traffic.record_fault("the agent is switched on")?;
+    let separate_jars = "agent.enabled=true,agent.embed=false";
+    release.apply(&release.render(&["--set", separate_jars, "--only", "agent"])?)?;
+    release.upgrade(&["--set", separate_jars])?;
+    await_steady_state(&release, &traffic)?;
+    traffic.record_fault("the agent is switched off")?;
+    release.upgrade(&[])?;
+    await_steady_state(&release, &traffic)?;
+    traffic.verify(measured)?;
+    measured.notes.push(format!("{} redeliveries", measured.given_again.unwrap_or_default()));
+    harness.delete_release(&release)
+}
+
+fn await_steady_state(release: &Release, traffic: &Traffic) -> Result<()> {
+    Assertion::Rollout.label_error(faults::await_all_rollouts(release))?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    traffic.await_acknowledgements()
+}
+
+/// The Job adds queues and orders a group, but removes no queue and resets no setting.
+fn check_updates_keep_settings(release: &Release) -> Result<()> {
+    run_in_toolbox(release, "sh mqadmin updateSubGroup -c DefaultCluster -g billing -r 3")?;
+    let topics = r#"topics=[{"name":"orders","queues":4},{"name":"payments","queues":10},{"name":"f","type":"fifo"}]"#;
+    await_topics_created(&release.upgrade(&["--set-json", topics, "--set", "groups[0].ordered=true"])?)?;
+    check_queue_count(release, "orders", 8)?;
+    check_queue_count(release, "payments", 10)?;
+    run_in_toolbox(release, "sh mqadmin exportMetadata -c DefaultCluster -f /tmp")?;
+    let tmp = release.pods("toolbox").first().and_then(|pod| pod.snapshot().volumes.get("tmp").cloned());
+    let exported = std::fs::read(tmp.context("no toolbox")?.join("metadata.json"))?;
+    let metadata: serde_json::Value = serde_json::from_slice(&exported)?;
+    let group = &metadata["subscriptionGroupTable"]["billing"];
+    ensure!(group["consumeMessageOrderly"] == true && group["retryMaxTimes"] == 3, "{group}");
+    let topic = &metadata["topicConfigTable"]["f"];
+    ensure!(topic["attributes"]["message.type"] == "FIFO", "{topic}");
+    Ok(())
+}
+
+fn run_other_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    for (mode, version) in [("dledger", "4.9.7"), ("replicated", "5.5.0")] {
+        let settings = format!(
+            "mode={mode},version={version},agent.enabled=false,metrics.exporter=null,\
+             topics[0].name=orders,topics[0].queues=6,groups[0].name=billing"
+        );
+        let arguments = [THREE_NODES_ARGS, &["--set", &settings]].concat();
+        let release = harness.install_dedicated_cluster(mode, &arguments, measured)?;
+        await_topics_created(&release)?;
+        check_queue_count(&release, "orders", 6)?;
+        check_smoke_test(&release)?;
+        harness.delete_release(&release)?;
+    }
+    Ok(())
+}
