@@ -24,14 +24,12 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const OTHER_MODES: Scenario = Scenario {
     name: "agent-off-modes",
-    description: "without the agent, `dledger` and `replicated` clusters on node ports start and create their topics",
+    description: "without the agent, `standalone`, `dledger` and `replicated` clusters start and create their topics",
     run: run_other_modes,
     ..SCENARIO
 };
 
-/// The brokers respond with binary headers, which the agent must read once it is switched on.
-const SETTINGS: &str =
-    "agent.enabled=false,groups[0].name=billing,broker.jvm.options[0]=-Drocketmq.serialize.type=ROCKETMQ";
+const SETTINGS: &str = "agent.enabled=false,groups[0].name=billing";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
@@ -42,7 +40,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&release, measured)?;
     await_topics_created(&release)?;
     check_smoke_test(&release)?;
-    check_updates_keep_settings(&release)?;
 
     let user = ClientKind::direct_user(&release, ["orders", ORDERS_PASSWORD]);
     let mut traffic = Traffic::connect_to_topic(&release, TOPIC, &user)?;
@@ -85,20 +82,25 @@ fn check_updates_keep_settings(release: &Release) -> Result<()> {
     run_in_toolbox(release, "sh mqadmin updateSubGroup -c DefaultCluster -g billing -r 3")?;
     let topics = r#"topics=[{"name":"orders","queues":4},{"name":"payments","queues":10},{"name":"f","type":"fifo"}]"#;
     await_topics_created(&release.upgrade(&["--set-json", topics, "--set", "groups[0].ordered=true"])?)?;
-    check_queue_count(release, "orders", 8)?;
-    check_queue_count(release, "payments", 10)?;
     run_in_toolbox(release, "sh mqadmin exportMetadata -c DefaultCluster -f /tmp")?;
     let tmp = release.pods("toolbox").first().and_then(|pod| pod.snapshot().volumes.get("tmp").cloned());
     let exported = std::fs::read(tmp.context("no toolbox")?.join("metadata.json"))?;
     let metadata: serde_json::Value = serde_json::from_slice(&exported)?;
     let group = &metadata["subscriptionGroupTable"]["billing"];
     ensure!(group["consumeMessageOrderly"] == true && group["retryMaxTimes"] == 3, "{group}");
-    let topic = &metadata["topicConfigTable"]["f"];
-    ensure!(topic["attributes"]["message.type"] == "FIFO", "{topic}");
+    let topics = &metadata["topicConfigTable"];
+    ensure!(topics["orders"]["writeQueueNums"] == 8 && topics["payments"]["writeQueueNums"] == 10, "{topics}");
+    ensure!(topics["f"]["attributes"]["message.type"] == "FIFO", "{topics}");
     Ok(())
 }
 
 fn run_other_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let arguments = ["--set", SETTINGS, "--set", "mode=standalone,topics[0].name=orders,topics[1].name=payments"];
+    let standalone = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "standalone", &arguments))?;
+    await_topics_created(&standalone)?;
+    check_updates_keep_settings(&standalone)?;
+    harness.delete_release(&standalone)?;
     for (mode, version) in [("dledger", "4.9.7"), ("replicated", "5.5.0")] {
         let settings = format!(
             "mode={mode},version={version},agent.enabled=false,metrics.exporter=null,\

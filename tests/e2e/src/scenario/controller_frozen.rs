@@ -24,12 +24,15 @@ pub const SCENARIO: Scenario = Scenario {
 /// Also covers the topics Job and the proxies of a cluster with TLS and without the agent.
 const TLS_ARGUMENTS: [&str; 4] = ["-f", "examples/accounts.yaml", "--set", "agent.enabled=false"];
 
+/// Also covers binary headers: these brokers become ready only if the agent can read them.
+const PLAIN_ARGUMENTS: [&str; 2] = ["--set", "broker.jvm.options[0]=-Drocketmq.serialize.type=ROCKETMQ"];
+
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (with_tls, _) = accounts::install(harness, &TLS_ARGUMENTS, measured)?;
     topics::await_topics_created(&with_tls)?;
     freeze_two_controllers(&with_tls, measured)?;
     harness.delete_release(&with_tls)?;
-    let plain = harness.install_dedicated_cluster("frozen", &[], measured)?;
+    let plain = harness.install_dedicated_cluster("frozen", &PLAIN_ARGUMENTS, measured)?;
     freeze_two_controllers(&plain, measured)?;
     harness.delete_release(&plain)
 }
