@@ -263,7 +263,8 @@ fn unsafe_code_is_confined_and_has_a_safety_comment() {
 #[test]
 fn every_template_is_embedded_and_none_disables_escaping() {
     let environment = read("src/render/environment.rs");
-    let rendering: String = files_under("src/render/", ".rs").iter().map(|path| read(path)).collect();
+    let mut rendering = read("src/cluster/scripts.rs");
+    rendering.extend(files_under("src/render/", ".rs").iter().map(|path| read(path)));
     let clients: String = files_under("src/clients/code/", ".rs").iter().map(|path| read(path)).collect();
     for path in files_under("templates/", "") {
         let name = path.trim_start_matches("templates/");

@@ -126,8 +126,9 @@ fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
     let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set_json)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
         assert_finding_style(finding, &set_json);
-        // Codes below 100 report invalid input, except for the warning about an ignored key.
-        let is_input_error = finding.code.number < 100 && finding.code != code::IGNORED_KEY;
+        // Codes below 100 report invalid input, except for the notes about an ignored key and omitted jars.
+        let is_input_error =
+            finding.code.number < 100 && ![code::IGNORED_KEY, code::SHARED_JARS].contains(&finding.code);
         if is_input_error && !row.is_rejected {
             return Some(format!("{set_json} is not accepted in `{}`: {}", row.base, finding.message));
         }
