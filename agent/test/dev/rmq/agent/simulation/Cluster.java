@@ -42,14 +42,12 @@ final class Cluster {
 
     private final Map<String, Jvm> addresses = new HashMap<>();
 
-    /**
-     * {@code defects} is null for RocketMQ without agents. {@code timing} varies only the jitter.
-     */
-    Cluster(Schedule schedule, Supplier<Defect> defects, int timing) {
+    /** {@code defects} is null for RocketMQ without agents. */
+    Cluster(Schedule schedule, Supplier<Defect> defects) {
         this.schedule = schedule;
         this.defects = defects;
         hasAgents = defects != null;
-        scheduler = new Scheduler(schedule.seed + ((long) timing << 40));
+        scheduler = new Scheduler(schedule.seed);
         network = new Network(scheduler, schedule.brokers + 3, schedule.hasClockSkew ? 60_000 : 20);
         ledger = new Ledger(scheduler);
         raft = new Raft(this);

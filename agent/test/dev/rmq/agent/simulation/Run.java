@@ -20,8 +20,8 @@ final class Run {
     /** The time from the last repair to the full recovery. */
     long recoveryMillis;
 
-    private Run(Schedule schedule, Supplier<Defect> defects, int timing) {
-        cluster = new Cluster(schedule, defects, timing);
+    private Run(Schedule schedule, Supplier<Defect> defects) {
+        cluster = new Cluster(schedule, defects);
         schedule.injectInto(cluster);
         try {
             runUntilRecovered();
@@ -32,11 +32,7 @@ final class Run {
     }
 
     static Run withoutAgents(Schedule schedule) {
-        return withoutAgents(schedule, 0);
-    }
-
-    static Run withoutAgents(Schedule schedule, int timing) {
-        return new Run(schedule, null, timing);
+        return new Run(schedule, null);
     }
 
     static Run withAgents(Schedule schedule) {
@@ -44,7 +40,7 @@ final class Run {
     }
 
     static Run withDefect(Schedule schedule, Supplier<Defect> defects) {
-        Run run = new Run(schedule, defects, 0);
+        Run run = new Run(schedule, defects);
         if (!run.lost.isEmpty()) {
             run.cluster.invariants.violate(Rule.NO_LOSS, run.describeLoss());
         }
