@@ -178,6 +178,14 @@ pub fn await_replacement(release: &Release, deleted_pod: &PodHandle) -> Result<A
     })
 }
 
+/// Fails unless the brokers have installed the replication guard. Without it, they would still start.
+pub fn ensure_replication_guard(release: &Release) -> Result<()> {
+    let logs = release.pod_logs(&format!("{}-broker", Release::DEFAULT_NAME));
+    let is_active =
+        logs.contains("the replication guard is active") && !logs.contains("cannot install the replication");
+    Assertion::Ready.check(is_active, || "the brokers have no replication guard".to_owned())
+}
+
 /// Records a container's termination, and fails unless it was a clean shutdown on SIGTERM.
 fn check_and_record_shutdown(termination: &Termination, took: Duration, measured: &mut Measurements) -> Result<()> {
     measured.stops.push(ContainerStop {

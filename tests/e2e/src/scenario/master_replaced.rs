@@ -20,6 +20,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
+    faults::ensure_replication_guard(release)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
 

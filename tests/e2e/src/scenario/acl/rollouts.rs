@@ -81,6 +81,7 @@ fn roll_out(old: &Release, release: &Release, steps: &[&str], measured: &mut Mea
         topics::await_topics_created(&applied)?;
     }
     Assertion::Accounts.label_error(check_anonymous_rejected(release))?;
+    faults::ensure_replication_guard(release)?;
     traffic.record_fault("kill -9 of the master")?;
     faults::kill_master(release, BROKER_GROUP)?.allow_restart();
     traffic.await_acknowledgements()?;
