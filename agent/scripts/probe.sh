@@ -3,7 +3,7 @@
 #   alive            succeeds while the broker responds
 #   in-sync, ready   succeeds while the broker is the master or in sync, or while the proxy has routes
 #   live             fails, with the reason, when the coordinator has requested a restart
-#   hand-over        if the broker is the master, waits for a switchover
+#   hand-over        if the broker is the master, waits for a switchover and the end of forwarding
 state=${RMQ_AGENT_STATE:-/tmp}
 
 # The agent rewrites its report every few seconds. An old report means that the JVM is frozen.
@@ -37,7 +37,12 @@ live)
 hand-over)
   reports alive || exit 0
   : > "$state/rmq-switchover"
-  await_removal "$state/rmq-switchover" 45 || echo "the switchover did not finish within 45 s"
+  # Forwarding takes longer than a switchover, but a frozen JVM must not use up the grace period.
+  for _ in 1 2 3; do
+    await_removal "$state/rmq-switchover" 45 && exit 0
+    reports alive || break
+  done
+  echo "the switchover did not finish within $SECONDS s"
   ;;
 *)
   echo "usage: $0 alive | in-sync | ready | live | hand-over" >&2

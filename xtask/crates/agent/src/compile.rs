@@ -33,6 +33,7 @@ pub fn compile_acl_classes(output: &Path) -> Result<()> {
     compile_against_rocketmq("src/dev/rmq/acl", output)
 }
 
+/// Compiles the replication guard and the classes that it uses, which include forwarding.
 pub fn compile_replication_guard_classes(output: &Path) -> Result<()> {
     compile_against_rocketmq("src/dev/rmq/store", output)
 }
@@ -40,13 +41,14 @@ pub fn compile_replication_guard_classes(output: &Path) -> Result<()> {
 fn compile_against_rocketmq(package: &str, output: &Path) -> Result<()> {
     let mut ecj = eclipse_compiler_command(output)?;
     ecj.arg("-cp").arg(std::env::join_paths(tools::ROCKETMQ.fetch_jars()?)?);
+    ecj.arg("-sourcepath").arg(project::agent_path("src"));
     process::run(ecj.args(project::find_files(&project::agent_path(package), "java")?))
 }
 
 /// Compiles tests and the classes that they use, with the same compiler and options as the jar.
 pub fn compile_tests(files: &[PathBuf], output: &Path) -> Result<()> {
     let mut ecj = eclipse_compiler_command(output)?;
-    ecj.arg("-cp").arg(std::env::join_paths(tools::JUNIT.fetch_jars()?)?);
+    ecj.arg("-cp").arg(std::env::join_paths(tools::test_class_path()?)?);
     ecj.arg("-sourcepath").arg(std::env::join_paths(["src", "test"].map(project::agent_path))?);
     process::run(ecj.args(files))
 }
@@ -57,7 +59,7 @@ pub fn lint_with_javac() -> Result<()> {
     let mut javac = Command::new("javac");
     // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
     javac.args(JAVA_8_FLAGS).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
-    javac.arg("-cp").arg(std::env::join_paths([tools::JUNIT.fetch_jars()?, tools::ROCKETMQ.fetch_jars()?].concat())?);
+    javac.arg("-cp").arg(std::env::join_paths(tools::test_class_path()?)?);
     process::run(javac.args(project::java_files()?))
 }
 

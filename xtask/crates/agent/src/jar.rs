@@ -63,11 +63,13 @@ pub fn verify_committed_jars() -> Result<()> {
 /// The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
 fn build_agent() -> Result<Vec<u8>> {
     let entries = class_entries(compile::compile_agent_classes)?;
-    let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
+    let (launcher, mut nested): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
     outer.extend(launcher);
     outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
     outer.extend(class_entries(compile::compile_replication_guard_classes)?);
+    nested.retain(|(name, _)| outer.iter().all(|(shared, _)| shared != name));
     outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
     zip::build_archive(&outer, Method::Deflated)
 }

@@ -18,10 +18,12 @@ pub fn run(args: &[&str]) -> Result<()> {
     let output = ScratchDir::new("test")?;
     compile::compile_tests(&files, output.path())?;
 
-    let mut class_path = tools::JUNIT.fetch_jars()?;
+    let mut class_path = tools::test_class_path()?;
     class_path.push(output.path().to_owned());
     let mut java = Command::new("java");
     java.arg("-ea").args(properties).arg(format!("-Drmq.agent.sources={}", project::agent_path("src").display()));
+    // RocketMQ's classes write logs below the home directory.
+    java.arg(format!("-Duser.home={}", output.path().display()));
     java.arg("-cp").arg(std::env::join_paths(class_path)?).current_dir(process::project_root());
     process::run(java.arg("org.junit.runner.JUnitCore").args(classes))
 }

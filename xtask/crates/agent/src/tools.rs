@@ -29,6 +29,10 @@ pub const JUNIT: Tool = Tool { group: "junit", artifact: "junit", version: "4.13
 /// The oldest RocketMQ that loads the ACL provider. The provider is compiled against it, and contains none of it.
 pub const ROCKETMQ: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-broker", version: "5.3.0" };
 
+pub fn test_class_path() -> Result<Vec<PathBuf>> {
+    Ok([JUNIT.fetch_jars()?, ROCKETMQ.fetch_jars()?].concat())
+}
+
 impl Tool {
     /// Returns the jars of this tool. The first call downloads them into the cache.
     pub fn fetch_jars(&self) -> Result<Vec<PathBuf>> {

@@ -4,11 +4,12 @@ import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.processor.SendMessageProcessor;
+import org.apache.rocketmq.broker.processor.AdminBrokerProcessor;
+import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.RemotingServer;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -17,6 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 final class StoredMessages {
     /** A producer can commit a transaction before the broker has indexed its half message. */
     private static final long MAX_INDEX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A former master that forwards requests gets the message only through replication. */
+    private static final long MAX_REPLICATION_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final MessageStore store;
 
@@ -31,8 +35,10 @@ final class StoredMessages {
     static StoredMessages behind(ChannelHandlerContext channel) throws IllegalAccessException {
         RemotingServer server =
                 (RemotingServer) FieldUtils.readField(channel.handler(), "this$0", true);
-        Object processor = server.getProcessorPair(RequestCode.SEND_MESSAGE).getObject1();
-        if (!(processor instanceof SendMessageProcessor)) {
+        // Forwarding wraps the processors of client requests, but not the default one.
+        Pair<?, ?> pair = server.getDefaultProcessorPair();
+        Object processor = pair == null ? null : pair.getObject1();
+        if (!(processor instanceof AdminBrokerProcessor)) {
             return null;
         }
         BrokerController broker =
@@ -45,6 +51,12 @@ final class StoredMessages {
      * message, so the consume queue must confirm the offset.
      */
     MessageExt at(long offset) {
+        long calledAt = System.nanoTime();
+        while (store.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+                && store.getConfirmOffset() <= offset
+                && System.nanoTime() - calledAt < MAX_REPLICATION_WAIT_NANOS) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
         MessageExt message = store.lookMessageByOffset(offset);
         if (message == null) {
             return null;

@@ -1,6 +1,7 @@
 package dev.rmq.agent;
 
 import dev.rmq.agent.ha.BrokerGuard;
+import dev.rmq.agent.ha.Relay;
 import dev.rmq.agent.remoting.Client;
 
 import java.io.IOException;
@@ -10,12 +11,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The entry point inside a server's JVM: {@code -javaagent:rmq-agent.jar=broker[,election]} or
- * {@code =proxy}.
+ * The entry point inside a server's JVM: {@code
+ * -javaagent:rmq-agent.jar=broker[,election][,forward]} or {@code =proxy}.
  *
  * <p>It starts daemon threads that use the server's port like any client. They call no RocketMQ
  * class, and an error in them does not stop the server. The option also puts {@code dev.rmq.store}
- * on the class path.
+ * and {@code dev.rmq.forward} on the class path.
  */
 public final class JavaAgent {
     private static final int RETRY_MS = 2000;
@@ -34,6 +35,7 @@ public final class JavaAgent {
                 proxy.awaitMaster();
                 Client.daemon(proxy::report).start();
             } else {
+                System.setProperty(Relay.PROPERTY, String.valueOf(words.contains("forward")));
                 Client.daemon(() -> guardBroker(pod, client, words.contains("election"))).start();
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -65,7 +67,7 @@ public final class JavaAgent {
                 guard,
                 () -> {
                     if (pod.isPreStopWaiting()) {
-                        guard.onPreStop(EventLoop.now());
+                        guard.onPreStop(EventLoop.now(), Relay.INSTALLED.get());
                     }
                 });
     }

@@ -50,6 +50,9 @@ public final class Launcher extends ClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         byte[] bytes = classes.get(name.replace('.', '/') + ".class");
+        if (name.equals("dev.rmq.agent.ha.Relay")) {
+            return Class.forName(name);
+        }
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }

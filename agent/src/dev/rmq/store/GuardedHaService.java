@@ -34,6 +34,14 @@ final class GuardedHaService extends AutoSwitchHAService {
     }
 
     @Override
+    public boolean changeToSlave(String master, int epoch, Long brokerId) {
+        if (getHAClient() == null && epoch >= getLastEpoch()) {
+            PromptHaClient.install(this, brokerId);
+        }
+        return super.changeToSlave(master, epoch, brokerId);
+    }
+
+    @Override
     public void setSyncStateSet(Set<Long> confirmed) {
         electable.confirm(confirmed);
         super.setSyncStateSet(confirmed);

@@ -34,7 +34,10 @@ final class ReplicationGuard {
         Field ofLog = field(CommitLog.class, "flushManager");
         GuardedHaService service = new GuardedHaService(store);
         Object flush = failAfterDemotion(log.getFlushManager(), service);
+        RouteKeeper routes = new RouteKeeper(broker, service);
 
+        broker.getBrokerOuterAPI().registerRPCHook(routes);
+        store.getPutMessageHookList().add(0, new TransactionCheckStop(service));
         // A later hook replaces the topic of a delayed message.
         store.getPutMessageHookList().add(0, new ReplicatedRetries(store.getMessageStoreConfig()));
         ofReplicas.set(broker.getReplicasManager(), service);
@@ -62,7 +65,7 @@ final class ReplicationGuard {
                 FlushManager.class.getClassLoader(), new Class<?>[] {FlushManager.class}, handler);
     }
 
-    private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+    static Field field(Class<?> owner, String name) throws NoSuchFieldException {
         Field field = owner.getDeclaredField(name);
         field.setAccessible(true);
         return field;

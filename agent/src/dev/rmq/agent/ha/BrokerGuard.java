@@ -25,12 +25,14 @@ public final class BrokerGuard extends StateMachine {
     private final Poll poll = new Poll(this);
     private final Fence fence = new Fence(this);
     private final List<Witness> witnesses = new ArrayList<>();
+    private final Seniority seniority = new Seniority();
     private HaStatus status;
     private long respondedAt = NEVER;
     private long reportedAt = NEVER;
     private boolean wasReady;
     private Lease lease;
     private Switchover switchover;
+    private Departure departure;
 
     /**
      * Creates a guard.
@@ -43,12 +45,17 @@ public final class BrokerGuard extends StateMachine {
         this.hasElections = hasElections;
     }
 
-    /** Reports that the preStop hook is waiting. */
-    public void onPreStop(long time) {
+    /** Reports that the preStop hook is waiting. {@code relay} is null without forwarding. */
+    public void onPreStop(long time, Relay relay) {
+        if (switchover != null || departure != null) {
+            return;
+        }
         onTick(time);
         if (group.controllers.isEmpty()) {
             actions.finishPreStop();
-        } else if (switchover == null) {
+        } else if (relay != null) {
+            departure = new Departure(this, relay, seniority);
+        } else {
             switchover = new Switchover(this, group.self, "is stopping");
             step();
         }
@@ -63,7 +70,15 @@ public final class BrokerGuard extends StateMachine {
             status = HaStatus.of(call);
         }
         boolean isMaster = status != null && status.isMaster;
-        if (switchover != null) {
+        if (controllers.state != null) {
+            seniority.observe(group, controllers.state);
+        }
+        if (departure != null) {
+            if (departure.step(status)) {
+                departure = null;
+                actions.finishPreStop();
+            }
+        } else if (switchover != null) {
             controllers.step(TICK_MS);
             if (switchover.step()) {
                 switchover = null;
@@ -83,7 +98,9 @@ public final class BrokerGuard extends StateMachine {
             lease = null;
             witnesses.clear();
         }
-        fence.step(status, lease, switchover == null);
+        boolean isSwitchingOver =
+                switchover != null || departure != null && departure.isSwitchingOver();
+        fence.step(status, lease, !isSwitchingOver);
     }
 
     private void reportHealth() {

@@ -1,7 +1,9 @@
 package dev.rmq.agent.ha;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Replaces a live master without losing a message: fence, drain, verify, elect.
@@ -14,6 +16,7 @@ final class Switchover {
     static final int ELECTION_WINDOW_MS = 10_000;
 
     private static final int PREPARE_TIMEOUT_MS = 5000;
+    private static final int HOLD_TIMEOUT_MS = 500;
 
     /** The broker registers with the name servers before it responds. */
     private static final int FENCE_TIMEOUT_MS = 5000;
@@ -31,6 +34,7 @@ final class Switchover {
 
     private enum Phase {
         PREPARE,
+        HOLD,
         FENCE,
         DRAIN,
         ELECT,
@@ -41,6 +45,8 @@ final class Switchover {
     private final Member master;
     private final String address;
     private final String reason;
+    private final Comparator<Member> preference;
+    private final BooleanSupplier hold;
     private final long startedAt;
     private final int fence;
     private final Poll readBack;
@@ -50,6 +56,7 @@ final class Switchover {
     private Phase phase = Phase.PREPARE;
     private long epoch;
     private List<Member> candidates;
+    private long heldAt;
     private long fencedAt;
     private long checkedAt = StateMachine.NEVER;
     private long attemptedAt = StateMachine.NEVER;
@@ -67,8 +74,26 @@ final class Switchover {
     private boolean isAnnounced;
     private Call fencing;
     private Call election;
+    private Call demotion;
 
     Switchover(StateMachine machine, Member master, String reason) {
+        this(machine, master, reason, (one, other) -> 0, () -> true);
+    }
+
+    /**
+     * Creates a switchover that clients do not notice.
+     *
+     * @param preference sorts the best successor first
+     * @param hold makes the master queue requests, and returns true once none can reach the fence
+     */
+    Switchover(
+            StateMachine machine,
+            Member master,
+            String reason,
+            Comparator<Member> preference,
+            BooleanSupplier hold) {
+        this.preference = preference;
+        this.hold = hold;
         this.machine = machine;
         this.master = master;
         this.reason = reason;
@@ -85,6 +110,9 @@ final class Switchover {
         GroupState state = machine.controllers.after(startedAt);
         if (phase == Phase.PREPARE) {
             return prepare(state);
+        }
+        if (phase == Phase.HOLD) {
+            return fenceWhenHeld();
         }
         if (phase != Phase.FOLLOW && state != null && state.masterEpoch != epoch) {
             phase = Phase.FOLLOW;
@@ -123,12 +151,21 @@ final class Switchover {
             return false;
         }
         machine.log("switchover: %s %s; fencing it to elect %s", master.pod, reason, target.pod);
+        epoch = state.masterEpoch;
+        heldAt = machine.now;
+        phase = Phase.HOLD;
+        return fenceWhenHeld();
+    }
+
+    private boolean fenceWhenHeld() {
+        if (!hold.getAsBoolean() && machine.since(heldAt) < HOLD_TIMEOUT_MS) {
+            return false;
+        }
         // Replicas may ask the name servers before the new master registers, so the old master
         // advertises the new one. If it is stopping, the new master must not wait for it.
         String learner = machine.group.isSelf(master.advertised) ? "asyncLearner=true\n" : "";
         fencing =
                 machine.send(address, config.update(fence, target.host, learner), FENCE_TIMEOUT_MS);
-        epoch = state.masterEpoch;
         candidates.forEach(candidate -> followers.add(new Follower(machine, candidate)));
         checkedAt = StateMachine.NEVER;
         phase = Phase.FENCE;
@@ -161,6 +198,7 @@ final class Switchover {
         if (machine.since(checkedAt) >= RETRY_MS) {
             checkedAt = machine.now;
             candidates = state.inSyncReplicas(machine.group);
+            candidates.sort(preference);
             checks.add(machine.send(address, Requests.config(), StateMachine.REQUEST_TIMEOUT_MS));
             for (Member candidate : candidates) {
                 String at = machine.group.addressOf(candidate);
@@ -240,6 +278,13 @@ final class Switchover {
         if (state == null || state.master.isEmpty()) {
             return false;
         }
+        // With ACL, the old master rejects the controller's notification. It must be drained first.
+        if (demotion == null && machine.group.hasAcl && fencedOffset >= 0) {
+            demotion =
+                    machine.send(
+                            address, Requests.roleChanged(state), StateMachine.REQUEST_TIMEOUT_MS);
+        }
+        isIdle &= demotion == null || demotion.isDone();
         int inSync = state.inSync.size() - (state.inSync.containsKey(master.advertised) ? 1 : 0);
         if (!isAnnounced || inSync < Math.min(2, followers.size())) {
             isAnnounced = true;

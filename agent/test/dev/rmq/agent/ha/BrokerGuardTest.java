@@ -65,7 +65,7 @@ public class BrokerGuardTest {
         BrokerGuard guard = start(false, "controllerAddr=");
         servers.status(LOCAL, RECEIVING);
         assertTrue(isReady());
-        guard.onPreStop(servers.now);
+        guard.onPreStop(servers.now, null);
         assertEquals(1, servers.preStopsFinished);
     }
 
@@ -74,7 +74,7 @@ public class BrokerGuardTest {
         BrokerGuard guard = start(false);
         lead();
         servers.config(LOCAL, 2, "b0", 4).run(2000);
-        guard.onPreStop(servers.now);
+        guard.onPreStop(servers.now, null);
         servers.run(1000);
         assertEquals(
                 Collections.singletonList(
@@ -98,7 +98,7 @@ public class BrokerGuardTest {
         BrokerGuard guard = start(false);
         lead();
         servers.config(LOCAL, 2, "b0", 6).run(2000);
-        guard.onPreStop(servers.now);
+        guard.onPreStop(servers.now, null);
         servers.run(6000);
         assertTrue(servers.sent(CONTROLLER_ELECT_MASTER).isEmpty());
         assertEquals(1, servers.preStopsFinished);

@@ -5,6 +5,7 @@ import dev.rmq.agent.ha.BrokerGuard;
 import dev.rmq.agent.ha.Coordinator;
 import dev.rmq.agent.ha.Group;
 import dev.rmq.agent.ha.Member;
+import dev.rmq.agent.ha.RecordingRelay;
 import dev.rmq.agent.ha.StateMachine;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.Response;
@@ -41,7 +42,10 @@ final class Agent implements Actions {
                 () -> {
                     machine.onTick(jvm.scheduler.now);
                     if (isPreStopWaiting) {
-                        ((BrokerGuard) machine).onPreStop(jvm.scheduler.now);
+                        ((BrokerGuard) machine)
+                                .onPreStop(
+                                        jvm.scheduler.now,
+                                        cluster.schedule.forwards ? new RecordingRelay() : null);
                     }
                 });
     }

@@ -87,7 +87,7 @@ final class Broker extends Jvm {
         if (isUp && !isStopping()) {
             downtimeAfterStop = downtime;
             if (guard != null && guard.startPreStop()) {
-                after(PRE_STOP_TIMEOUT_MS, this::terminate);
+                after((cluster.schedule.forwards ? 3 : 1) * PRE_STOP_TIMEOUT_MS, this::terminate);
             } else {
                 after(0, this::terminate);
             }

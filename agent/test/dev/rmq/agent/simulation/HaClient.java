@@ -65,7 +65,7 @@ final class HaClient {
             Jvm source =
                     state == State.CONNECT ? broker.cluster.resolve(address) : connection.source;
             blocked = source != null && source.isRunning() && broker.reaches(source) ? 0 : blocked;
-        } else if (state == State.TRANSFER) {
+        } else if (state == State.TRANSFER && !isPrompt()) {
             if (connection.source.wasRunning(SELECT_MS) && broker.reaches(connection.source)) {
                 blocked = scheduler.between(0, HaService.HEARTBEAT_MS);
                 // A heartbeat that arrives before the source closes the connection is an error.
@@ -162,6 +162,14 @@ final class HaClient {
         bytes++;
         noteRead();
         enter(State.TRANSFER);
+        if (isPrompt()) {
+            reportOffset();
+        }
+    }
+
+    /** Returns true if this models PromptHaClient. */
+    private boolean isPrompt() {
+        return broker.cluster.hasAgents && !broker.cluster.schedule.hasInertGuard;
     }
 
     void onData(HaConnection sender, int offset, List<Integer> messages) {

@@ -37,6 +37,18 @@ public class SafetyTest {
     }
 
     @Test
+    public void faultsWhileAMasterForwards() {
+        Seeds.check(
+                100,
+                seed ->
+                        new Schedule(seed)
+                                .withForwarding()
+                                .then(Fault.MASTER_STOP)
+                                .atElection(Fault.ALL));
+        Seeds.check(100, seed -> Schedule.mixed(seed, Fault.ALL).withForwarding());
+    }
+
+    @Test
     public void pausedVirtualMachines() {
         Seeds.check(150, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 5000, 9000));
         Seeds.check(100, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 1000, 60_000));

@@ -39,6 +39,9 @@ final class Schedule {
     /** A planted defect: brokers report the replication guard, but behave like stock brokers. */
     boolean hasInertGuard;
 
+    /** A stopping master stays as a replica that cannot be elected. Requests are not modelled. */
+    boolean forwards;
+
     /** When the last fault starts. */
     int lastFaultAt = WARM_UP_MS;
 
@@ -77,6 +80,11 @@ final class Schedule {
         }
         Collections.shuffle(nodes, random);
         return nodes.subList(0, 3);
+    }
+
+    Schedule withForwarding() {
+        forwards = true;
+        return this;
     }
 
     Schedule withInertGuard() {

@@ -1,0 +1,92 @@
+package dev.rmq.forward;
+
+import dev.rmq.agent.ha.Relay;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
+import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** Installs {@code broker.rollout.forward} in a broker, through RocketMQ's public methods. */
+public final class Forwarding implements LocalBroker {
+    private final BrokerController broker;
+    private final MessageStore store;
+    private final MessageStoreConfig config;
+
+    /** The last epoch in which this broker accepted sends, or gave up waiting for replicas. */
+    private volatile long settledEpoch = -1;
+
+    private long waitingEpoch = -1;
+    private long waitingSince;
+
+    private Forwarding(BrokerController broker) {
+        this.broker = broker;
+        store = broker.getMessageStore();
+        config = broker.getMessageStoreConfig();
+    }
+
+    /** Calls each method once before it changes anything, so that linkage errors surface here. */
+    public static void install(BrokerController broker) {
+        Forwarding local = new Forwarding(broker);
+        local.isAwaitingReplicas();
+        local.lacksReplicas();
+        local.flush();
+        local.endLongPolls();
+        List<RemotingServer> servers =
+                Arrays.asList(broker.getRemotingServer(), broker.getFastRemotingServer());
+        // The broker's own client would replace each signature with the administrator's.
+        NettyRemotingClient unsigned = new NettyRemotingClient(broker.getNettyClientConfig());
+        Relay.INSTALLED.set(Forwarder.install(local, unsigned, servers));
+    }
+
+    @Override
+    public boolean isAwaitingReplicas() {
+        long epoch = store.getStateMachineVersion();
+        if (epoch == settledEpoch || config.getBrokerRole() == BrokerRole.SLAVE) {
+            return false;
+        }
+        synchronized (this) {
+            if (epoch != waitingEpoch) {
+                waitingEpoch = epoch;
+                waitingSince = System.nanoTime();
+            }
+            if (lacksReplicas() && System.nanoTime() - waitingSince < Forwarder.MAX_HOLD_NANOS) {
+                return true;
+            }
+            settledEpoch = epoch;
+            return false;
+        }
+    }
+
+    private boolean lacksReplicas() {
+        return store.getHaService().inSyncReplicasNums(0) < config.getMinInSyncReplicas();
+    }
+
+    /** Ended transactions are recorded every 3 s. The successor would commit the rest again. */
+    @Override
+    public void flush() {
+        Object transactions = broker.getTransactionalMessageService();
+        if (transactions instanceof TransactionalMessageServiceImpl) {
+            BrokerConfig settings = broker.getBrokerConfig();
+            int interval = settings.getTransactionOpBatchInterval();
+            settings.setTransactionOpBatchInterval(0);
+            try {
+                ((TransactionalMessageServiceImpl) transactions).batchSendOpMessage();
+            } finally {
+                settings.setTransactionOpBatchInterval(interval);
+            }
+        }
+    }
+
+    @Override
+    public void endLongPolls() {
+        broker.getPullRequestHoldService().notifyMasterOnline();
+    }
+}

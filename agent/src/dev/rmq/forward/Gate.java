@@ -1,0 +1,102 @@
+package dev.rmq.forward;
+
+import io.netty.channel.ChannelHandlerContext;
+
+import org.apache.rocketmq.common.Pair;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * Passes one kind of request to RocketMQ's processor, or to the {@link Forwarder}.
+ *
+ * <p>RocketMQ checks ACL before it calls a processor. So both brokers check a forwarded request.
+ */
+final class Gate implements NettyRequestProcessor {
+    /** The forwarded requests that store a message. */
+    static final int[] WRITES = {
+        RequestCode.SEND_MESSAGE,
+        RequestCode.SEND_MESSAGE_V2,
+        RequestCode.SEND_BATCH_MESSAGE,
+        RequestCode.CONSUMER_SEND_MSG_BACK,
+        RequestCode.END_TRANSACTION,
+        RequestCode.ACK_MESSAGE,
+        RequestCode.BATCH_ACK_MESSAGE,
+        RequestCode.CHANGE_MESSAGE_INVISIBLETIME
+    };
+
+    /** The other forwarded requests. Heartbeats and replies belong to a client's connection. */
+    static final int[] READS = {
+        RequestCode.PULL_MESSAGE,
+        RequestCode.LITE_PULL_MESSAGE,
+        RequestCode.POP_MESSAGE,
+        RequestCode.QUERY_CONSUMER_OFFSET,
+        RequestCode.UPDATE_CONSUMER_OFFSET,
+        RequestCode.LOCK_BATCH_MQ,
+        RequestCode.UNLOCK_BATCH_MQ
+    };
+
+    final NettyRequestProcessor stock;
+    final ExecutorService executor;
+    final boolean isWrite;
+    private final Forwarder forwarder;
+    private final RemotingServer server;
+    private final int code;
+
+    Gate(Forwarder forwarder, RemotingServer server, int code, boolean isWrite) {
+        this.forwarder = forwarder;
+        this.server = server;
+        this.code = code;
+        this.isWrite = isWrite;
+        Pair<NettyRequestProcessor, ExecutorService> own = server.getProcessorPair(code);
+        Pair<NettyRequestProcessor, ExecutorService> pair =
+                own == null ? server.getDefaultProcessorPair() : own;
+        stock = pair.getObject1();
+        executor = pair.getObject2();
+    }
+
+    /**
+     * On a replica, the ACL check of a retry waits until the message is replicated. That must not
+     * occupy the few send threads.
+     */
+    void register(boolean isForwarding) {
+        boolean mayWait = isForwarding && code == RequestCode.CONSUMER_SEND_MSG_BACK;
+        server.registerProcessor(
+                code,
+                this,
+                mayWait
+                        ? server.getProcessorPair(RequestCode.END_TRANSACTION).getObject2()
+                        : executor);
+    }
+
+    @Override
+    public boolean rejectRequest() {
+        return forwarder.isLocal() && stock.rejectRequest();
+    }
+
+    @Override
+    public RemotingCommand processRequest(ChannelHandlerContext context, RemotingCommand request)
+            throws Exception {
+        int weight = isWrite ? 1 : 0;
+        forwarder.activeWrites.addAndGet(weight);
+        try {
+            if (!forwarder.intercepts(isWrite) || isOffsetCopy(context)) {
+                return stock.processRequest(context, request);
+            }
+        } finally {
+            forwarder.activeWrites.addAndGet(-weight);
+        }
+        return forwarder.enqueue(new HeldRequest(this, context, request, forwarder.bytes));
+    }
+
+    /** The sidecar copies the master's offsets to this broker. They must not go back. */
+    private boolean isOffsetCopy(ChannelHandlerContext context) {
+        InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
+        return code == RequestCode.UPDATE_CONSUMER_OFFSET
+                && client.getAddress().getHostAddress().equals("127.0.0.1");
+    }
+}
