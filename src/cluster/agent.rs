@@ -20,6 +20,17 @@ impl Cluster {
         self.agent().is_none_or(|agent| agent.enabled)
     }
 
+    /// Returns `broker.rollout.forward` if it is true.
+    pub(crate) fn requested_forwarding(&self) -> Option<&Fact<bool>> {
+        self.brokers.process.workload.forward.as_ref().filter(|forward| forward.value)
+    }
+
+    /// Returns true if a stopping master forwards client requests to its successor.
+    pub(crate) fn forwards(&self) -> bool {
+        let is_possible = self.has_agent() && *self.mode == Mode::Controller;
+        is_possible && self.requested_forwarding().is_some() && self.version.is_tested_with_forwarding()
+    }
+
     /// Returns true if the manifests include the ConfigMaps of the agent and the ACL provider.
     pub(crate) fn embeds_jars(&self) -> bool {
         self.agent().is_none_or(|agent| agent.embed)

@@ -55,6 +55,11 @@ impl Version {
         self < Self::new(5, 5, 1)
     }
 
+    /// Returns true if an e2e scenario runs `broker.rollout.forward` on this version.
+    pub(crate) fn is_tested_with_forwarding(self) -> bool {
+        (Self::new(5, 5, 0)..=Self::new(5, 5, 1)).contains(&self)
+    }
+
     /// Returns true if a broker can load `RocksDB`. RocketMQ ships the `RocksDB` jar from 5.1.4 on.
     pub(crate) fn has_rocksdb(self) -> bool {
         self >= Self::new(5, 1, 4)

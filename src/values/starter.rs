@@ -102,6 +102,10 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
         Profile::Basic => writer.write_default("broker.persistence.size"),
         Profile::Production => writer.write_string("broker.persistence.size", "30Gi"),
     }
+    if profile == Profile::Production && options.mode == Mode::Controller {
+        writer.write_section("broker.rollout");
+        writer.write_field("", "broker.rollout.forward", "true");
+    }
     writer.write_section("external");
     writer.write_string("external.type", options.external.as_str());
     writer.write_section("console");

@@ -8,6 +8,7 @@ const COMPONENTS: &str = "topics: [{name: a}]\nbroker: {groups: 2}\n";
 const ACL: &str = "acl: {enabled: true, adminSecret: admin}\n";
 const DISABLED: &str = "agent: {enabled: false}\n";
 const SEPARATE: &str = "agent: {embed: false}\n";
+const FORWARD: &str = "broker: {rollout: {forward: true}}\n";
 const MODES: [&str; 6] = [
     "proxy: {enabled: true}\n",
     "external: {type: nodePort}\nnodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, \
@@ -128,5 +129,32 @@ fn no_patch_removes_a_jar_silently() {
     ] {
         let stderr = run(&["render"], &format!("patches:\n- target: {{{target}}}\n  {patch}\n")).stderr;
         assert!(stderr.contains(expected), "{patch}\n{stderr}");
+    }
+}
+
+#[test]
+fn forwarding_is_rendered_only_if_requested_and_tested() {
+    for (values, forwards) in
+        [("{}".to_owned(), false), (FORWARD.to_owned(), true), (format!("{FORWARD}version: 5.3.3"), false)]
+    {
+        let manifests = run(&["render"], &values).stdout;
+        assert!(manifests.contains("rmq-agent.jar=broker,election"), "{values}");
+        assert_eq!(manifests.contains("=broker,election,forward"), forwards, "{values}");
+    }
+}
+
+#[test]
+fn plan_judges_a_restart_by_the_pods_that_stop() {
+    let [changed, changed_forward] = ["", ", rollout: {forward: true}"]
+        .map(|rest| format!("broker: {{config: {{flushDiskType: SYNC_FLUSH}}{rest}}}"));
+    for (old, new, clients, minutes) in [
+        ("{}", changed.as_str(), "see `broker.rollout.forward`", 2),
+        ("{}", FORWARD, "forwarding protects only later restarts", 2),
+        (FORWARD, changed_forward.as_str(), "their sends succeed", 4),
+        (FORWARD, "{}", "Forwarding ends", 4),
+    ] {
+        let text = plan(old, new).stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(text.contains(clients) && text.contains(&format!("about {minutes} min")), "{text}");
+        assert!(!text.contains("not assessed"), "{text}");
     }
 }

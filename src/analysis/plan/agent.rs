@@ -153,14 +153,20 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
         // The agent's JVM option changes together with the coordinator sidecar's `election` flag, which is assessed
         // separately.
         ["args", option] if agent::jvm_option(option).is_some() => {
-            let is_broker_option = |value: &Value| {
-                let option_value = value.as_str().and_then(|text| text.strip_prefix(option));
-                matches!(option_value, Some("=broker" | "=broker,election"))
-            };
-            let is_election_toggle = is_broker_option(change.old)
-                && is_broker_option(change.new)
-                && has_election(&pair.old) != has_election(&pair.new);
-            is_election_toggle.then_some(Verdict::Covered)
+            let old = change.old.as_str()?.strip_prefix(option)?;
+            let new = change.new.as_str()?.strip_prefix(option)?;
+            let [old_base, new_base] = [old, new].map(|value| value.strip_suffix(",forward").unwrap_or(value));
+            let are_known = [old_base, new_base].iter().all(|base| matches!(*base, "=broker" | "=broker,election"));
+            if !are_known || (old_base != new_base && has_election(&pair.old) == has_election(&pair.new)) {
+                return None;
+            }
+            Some(if old != old_base && new == new_base {
+                let message =
+                    msg!("Forwarding ends: in later restarts, clients with default settings fail for up to 30 s");
+                harmful(Severity::Behind, message)
+            } else {
+                Verdict::Covered
+            })
         }
         _ => None,
     }

@@ -15,6 +15,7 @@ mod config;
 mod defaults;
 mod diff;
 mod findings;
+mod forwarding;
 mod input;
 mod json;
 mod live;

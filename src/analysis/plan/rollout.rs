@@ -12,7 +12,7 @@ use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{self, Lookup};
 use super::side::label;
-use super::{Effect, Severity};
+use super::{Effect, Severity, forwarding};
 use crate::analysis::discovery::Workload;
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
@@ -78,6 +78,10 @@ pub(super) struct Rollout<'a> {
     stall_warnings: Vec<Message>,
     /// True if the old and new brokers both match the configuration of the failover benchmark in docs/modes.md.
     is_measured: bool,
+    /// True if the stopping masters forward requests.
+    forwards: bool,
+    /// For brokers with failover: the effect on default clients, and the duration.
+    restart_notes: Vec<Message>,
 }
 
 impl<'a> Rollout<'a> {
@@ -102,6 +106,9 @@ impl<'a> Rollout<'a> {
             requests_more
                 .then(|| msg!("The rollout stalls at the first Pod if no node can satisfy the new resource requests")),
         ];
+        let is_sequential = strategy == Strategy::Rolling { partition: 0, unavailable: 1 };
+        let mut restart_notes = vec![forwarding::describe_default_clients(pair)];
+        restart_notes.extend(forwarding::describe_duration(pair, new).filter(|_| is_sequential));
         Self {
             old,
             new,
@@ -110,6 +117,8 @@ impl<'a> Rollout<'a> {
             is_upgrade: old_version != new_version,
             stall_warnings: stall_warnings.into_iter().flatten().collect(),
             is_measured,
+            forwards: forwarding::is_effective(&pair.old),
+            restart_notes,
         }
     }
 
@@ -213,8 +222,13 @@ impl<'a> RolloutOutage<'a> {
     }
 
     /// Returns the effect of one broker rollout on producers. `show_measured_pause` lets the message quote the
-    /// benchmark.
-    fn assess_broker_restart(&self, rollout: &Rollout<'_>, show_measured_pause: bool) -> (Severity, Message) {
+    /// benchmark. If masters fail over, the rollout's notes are added to `help`.
+    fn assess_broker_restart(
+        &self,
+        rollout: &Rollout<'_>,
+        show_measured_pause: bool,
+        help: &mut Vec<Message>,
+    ) -> (Severity, Message) {
         let new = rollout.new;
         if rollout.strategy.max_unavailable() == 0 {
             return assess_broker_surge(self.comparison, new);
@@ -238,8 +252,16 @@ impl<'a> RolloutOutage<'a> {
             return self.assess_unwritable_groups(rollout);
         }
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
+        if has_failover {
+            help.extend_from_slice(&rollout.restart_notes);
+        }
         let message = if !has_failover {
             msg!("Broker replicas restart; their master keeps accepting messages")
+        } else if show_measured_pause && rollout.forwards && rollout.max_pods_down(self.comparison) == 1 {
+            msg!(
+                "Brokers restart one at a time. A stopping master forwards requests, so clients with default settings \
+                 pause for up to 2 s, and their sends succeed"
+            )
         } else if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 {
             msg!(
                 "Brokers restart one at a time. Producers pause when the master restarts: about 2 s, \
@@ -342,13 +364,14 @@ pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], coll
         let Some(role) = roles.into_iter().find(|role| comparison.new.component(rollout.new, *role).is_some()) else {
             continue;
         };
+        let mut help = rollout.stall_warnings.clone();
         let (severity, message) = if role == Role::Broker {
-            outage.assess_broker_restart(rollout, show_measured_pause)
+            outage.assess_broker_restart(rollout, show_measured_pause, &mut help)
         } else {
             outage.assess_non_broker_restart(role)
         };
         let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());
-        effect.help.clone_from(&rollout.stall_warnings);
+        effect.help = help;
         effect.guide = (rollout.is_upgrade && role == Role::Broker).then_some("upgrade.md");
         let rank = if role == Role::Broker { Rank::BrokerRollout } else { Rank::Routine };
         collector.add(rank, &label(&rollout.new.identity.kind, &rollout.new.identity.name), effect);

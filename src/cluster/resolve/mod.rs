@@ -167,6 +167,8 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         external,
     };
     cluster.brokers.process.workload.agent = Some(input.field_fact("agent.enabled", input.values.agent.clone()));
+    cluster.brokers.process.workload.forward =
+        Some(input.field_fact("broker.rollout.forward", input.values.broker.rollout.forward));
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
     clients::check_clients(&input, &mut diagnostics);

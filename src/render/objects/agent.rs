@@ -92,7 +92,8 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
         Role::Proxy if cluster.has_agent() => "proxy",
         _ => return None,
     };
-    Some(format!("-javaagent:{}/{}={arguments}", cluster.agent_dir(role), naming::AGENT_JAR))
+    let forward = if role == Role::Broker && cluster.forwards() { ",forward" } else { "" };
+    Some(format!("-javaagent:{}/{}={arguments}{forward}", cluster.agent_dir(role), naming::AGENT_JAR))
 }
 
 /// Returns the command that starts the agent in its own JVM.

@@ -156,7 +156,9 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
         // `kubectl logs` and `kubectl exec` default to the broker container.
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
-    let (grace_period, anti_affinity) = (GRACE_PERIOD_SECONDS, *cluster.brokers.anti_affinity);
+    // With forwarding, the preStop hook takes up to 135 s instead of 45 s.
+    let grace_period = GRACE_PERIOD_SECONDS + if cluster.forwards() { 90 } else { 0 };
+    let anti_affinity = *cluster.brokers.anti_affinity;
     let settings = PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
     let extra_context = context! {
         headless => naming::headless(&name),

@@ -62,8 +62,8 @@ section! {
          anti-affinity.",
         "同组 Broker 之间的 Pod 反亲和性。`required`：不共用节点，没有可用节点时 Pod 保持 Pending。`preferred`：没有其他节点时才共用。`none`：不设置反亲和性。";
     "rollout" rollout: Rollout = Kind::Section(&[Rollout::FIELDS]),
-        "How config changes are rolled out to running brokers.",
-        "变更如何作用于运行中的 Broker。";
+        "How running brokers are restarted.",
+        "如何重启运行中的 Broker。";
     "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS]),
         "A sidecar in each broker Pod that speeds up failover and repairs replication. See docs/coordinator.md.",
         "每个 Broker Pod 中的边车容器，用于加快故障切换并修复复制故障：见 docs/zh/coordinator.md。";
@@ -150,6 +150,10 @@ section! {
         "What happens when the broker config changes. `restart`: a rolling restart. `manual`: you restart the brokers \
          yourself. Apply changes only while all brokers are ready.",
         "配置变化时，`restart` 逐个重启 Broker，`manual` 由你自行重启。请在所有 Broker 就绪时部署改动。";
+    "forward" forward: bool = Kind::Switch(false),
+        "Whether a stopping master forwards requests to its successor, so that clients with default settings see no \
+         failed send. Each master then takes about a minute to stop. Needs `mode: controller` and the agent.",
+        "正在停止的主 Broker 是否把请求转发给新的主 Broker，使默认配置的客户端不出现发送失败。启用后，主 Broker 约需一分钟才会停止。需要 `mode: controller` 和 agent。";
 }
 
 section! {

@@ -34,6 +34,10 @@ section! {
         #[doc(hidden)]
         #[serde(skip)]
         agent: Option<Fact<super::Agent>>,
+        /// For brokers, this is `broker.rollout.forward`. `cluster::resolve` sets it.
+        #[doc(hidden)]
+        #[serde(skip)]
+        forward: Option<Fact<bool>>,
         /// For name servers, this is `networkPolicy.clients`. `cluster::resolve` sets it.
         #[doc(hidden)]
         #[serde(skip)]

@@ -112,6 +112,7 @@ rules! {
     member_address
     agent_blocked
     agent_disabled
+    forwarding_unavailable
     // 5xx: Networking
     unpinned_address
     advertise_mismatch

@@ -8,6 +8,7 @@ use crate::analysis::discovery::Image;
 use crate::analysis::discovery::agent::disabled_tasks;
 use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::forwarding;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
@@ -61,6 +62,13 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             placement::assess_change(context, path, change)
         }
         ["securityContext", rest @ ..] => assess_security_context(context, rest, change),
+        ["terminationGracePeriodSeconds"]
+            if change.new == 120
+                && forwarding::is_effective(&context.pair.old)
+                && !forwarding::is_effective(&context.pair.new) =>
+        {
+            Verdict::Covered
+        }
         ["terminationGracePeriodSeconds"] => harmless_if(change.is_increased(), "servers get more time to shut down"),
         ["imagePullSecrets", _] => harmless_if(change.is_addition(), "the existing pull secrets still apply"),
         ["automountServiceAccountToken" | "enableServiceLinks"] => {

@@ -1,0 +1,4 @@
+mode: standalone
+broker:
+  rollout:
+    forward: true  # RMQ418

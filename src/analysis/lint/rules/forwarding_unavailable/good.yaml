@@ -1,0 +1,3 @@
+broker:
+  rollout:
+    forward: true
