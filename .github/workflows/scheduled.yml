@@ -28,7 +28,7 @@ jobs:
         - e2e --all --shard 9/10
         - e2e --all --shard 10/10
         - e2e --all --real
-        - e2e gaps-beside-stock acl-throughput status-scale
+        - e2e gaps-beside-stock acl-throughput forwarding-idle status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove mutants-all helm-chart-all install-from-git
         - prove page page-applied page-firefox

@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
  * ID consume TOPIC GROUP start|hang|stop          reads as a push consumer, or hangs after the first messages
  * ID consume-fixed-id TOPIC GROUP                 consumes with a client ID that is the same in every driver
  * ID drain TOPIC PATIENCE_S                       reads every queue from its first to its last message
- * ID mixture start KIND,KIND                      sends messages of these kinds and reads them, until stopped
+ * ID mixture start KIND,KIND PAUSE_MS             sends messages of these kinds and reads them, until stopped
  * ID mixture stop PATIENCE_S                      ends that, when everything was read
  * ID status
  * ID quit
@@ -109,7 +109,9 @@ public final class Driver {
             case "drain 2":
                 return new Drain(clients, words[2], Integer.parseInt(words[3])).run();
             case "mixture 2":
-                return words[2].equals("stop") ? mixture.stop(1000 * Long.parseLong(words[3])) : mixture.start(words[3].split(","));
+                return mixture.stop(1000 * Long.parseLong(words[3]));
+            case "mixture 3":
+                return mixture.start(words[3].split(","), Long.parseLong(words[4]));
             case "status 0":
                 return status();
             case "quit 0":

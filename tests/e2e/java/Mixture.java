@@ -1,3 +1,4 @@
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
@@ -34,7 +36,8 @@ import org.apache.rocketmq.common.message.MessageExt;
  */
 final class Mixture {
     private static final String GROUP = "mixture-";
-    private static final long PAUSE_MS = 50;
+    /** A new consumer gets its queues within this time. Earlier delays are not measured. */
+    private static final long WARM_UP_MS = 25_000;
     private static final int KEYS = 4;
     /** Five seconds. */
     private static final int DELAY_LEVEL = 2;
@@ -54,25 +57,50 @@ final class Mixture {
         final Map<String, Long> lastOfKey = new ConcurrentHashMap<>();
         final Map<String, Integer> errors = new TreeMap<>();
         final AtomicLong disordered = new AtomicLong();
-        volatile long lastMs = System.currentTimeMillis();
+        final AtomicLong longestDelayMs = new AtomicLong();
+        final long startedMs = System.currentTimeMillis();
+        volatile long lastMs = startedMs;
         volatile long longestMs;
+
+        synchronized void record(SendResult result, String... ids) {
+            if (result.getSendStatus() != SendStatus.SEND_OK) {
+                fail(new IllegalStateException(result.getSendStatus().name()));
+                return;
+            }
+            long now = System.currentTimeMillis();
+            if (!acknowledged.isEmpty()) {
+                longestMs = Math.max(longestMs, now - lastMs);
+            }
+            lastMs = now;
+            for (String id : ids) {
+                acknowledged.put(id, true);
+            }
+        }
+
+        void fail(Throwable error) {
+            System.err.println(LocalTime.now() + " failed send: " + Failure.text(error));
+            synchronized (errors) {
+                errors.merge(Failure.text(error), 1, Integer::sum);
+            }
+        }
     }
 
     Mixture(Clients clients) {
         this.clients = clients;
     }
 
-    Map<String, Object> start(String[] names) throws Exception {
+    Map<String, Object> start(String[] names, long pauseMs) throws Exception {
+        int running = threads.size();
         for (String name : names) {
             Kind kind = new Kind();
             kinds.put(name, kind);
             DefaultMQProducer producer = producer(name);
             consumerShutdowns.add(name.equals("lite-pull") ? poll(name, kind)::shutdown : read(name, kind, producer)::shutdown);
-            Thread thread = new Thread(() -> sendAll(producer, name, kind), "mixture-" + name);
+            Thread thread = new Thread(() -> sendAll(producer, name, kind, pauseMs), "mixture-" + name);
             thread.setDaemon(true);
             threads.add(thread);
         }
-        threads.forEach(Thread::start);
+        threads.subList(running, threads.size()).forEach(Thread::start);
         return report();
     }
 
@@ -96,23 +124,36 @@ final class Mixture {
         return clients.started(producer);
     }
 
-    private void sendAll(DefaultMQProducer producer, String name, Kind kind) {
+    private void sendAll(DefaultMQProducer producer, String name, Kind kind, long pauseMs) {
         while (!isStopped) {
             long number = kind.next.incrementAndGet();
             String id = number % KEYS + " " + number;
             try {
-                if (send(producer, name, Payload.message(name, id), number).getSendStatus() == SendStatus.SEND_OK) {
-                    long now = System.currentTimeMillis();
-                    kind.acknowledged.put(id, true);
-                    kind.longestMs = Math.max(kind.longestMs, now - kind.lastMs);
-                    kind.lastMs = now;
+                Message message = Payload.message(name, id);
+                if (name.equals("async")) {
+                    producer.send(message, new Callback(kind, id));
+                } else if (name.equals("batch")) {
+                    String second = "second " + number;
+                    kind.record(producer.send(List.of(message, Payload.message(name, second))), id, second);
+                } else {
+                    kind.record(send(producer, name, message, number), id);
                 }
             } catch (Exception error) {
-                synchronized (kind.errors) {
-                    kind.errors.merge(Failure.text(error), 1, Integer::sum);
-                }
+                kind.fail(error);
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+        }
+    }
+
+    private record Callback(Kind kind, String id) implements SendCallback {
+        @Override
+        public void onSuccess(SendResult result) {
+            kind.record(result, id);
+        }
+
+        @Override
+        public void onException(Throwable error) {
+            kind.fail(error);
         }
     }
 
@@ -196,6 +237,19 @@ final class Mixture {
             if (kind.lastOfKey.merge(parts[0], number, Math::max) > number) {
                 kind.disordered.incrementAndGet();
             }
+            measureDelay(kind, message);
+        }
+    }
+
+    /** Measures from the start of the send. Retries and checked transactions are late on purpose. */
+    private static void measureDelay(Kind kind, MessageExt message) {
+        String name = message.getTopic();
+        boolean isChecked = name.equals("transactional") && id(message).endsWith("0");
+        long dueMs = message.getBornTimestamp() + (name.equals("delayed") || name.equals("timer") ? 5000 : 0);
+        long delayMs = System.currentTimeMillis() - dueMs;
+        if (!isChecked && message.getReconsumeTimes() == 0 && dueMs - kind.startedMs > WARM_UP_MS
+                && kind.longestDelayMs.getAndAccumulate(delayMs, Math::max) < delayMs) {
+            System.err.println(LocalTime.now() + " " + name + ": longest delay in ms: " + delayMs);
         }
     }
 
@@ -225,6 +279,7 @@ final class Mixture {
             report.put("lost", lost(kind));
             report.put("twice", kind.received.values().stream().filter(times -> times > 1).count());
             report.put("disordered", kind.disordered.get());
+            report.put("delayMs", kind.longestDelayMs.get());
             report.put("longestMs", Math.max(kind.longestMs, isStopped ? 0 : System.currentTimeMillis() - kind.lastMs));
             synchronized (kind.errors) {
                 report.put("errors", new TreeMap<>(kind.errors));

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::network::Host;
@@ -14,7 +14,7 @@ use crate::release::Release;
 use crate::tools::Tools;
 
 /// Each entry is (Go producer, directory in templates/clients). The producer is built with that directory's `go.mod`.
-const PRODUCERS_AND_TEMPLATES: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
+const PRODUCERS_AND_TEMPLATES: [(&str, &str); 3] = [("remoting", "go"), ("mixture", "go"), ("grpc", "go-grpc")];
 
 fn build_directory(tools: &Tools) -> PathBuf {
     tools.project.join("target/e2e/go")
@@ -41,7 +41,7 @@ pub struct GoProducer {
 }
 
 impl GoProducer {
-    /// Starts the Go producer named by `program`: `remoting` or `grpc`. Its stderr is saved with the container logs.
+    /// Starts the Go producer in the directory `program`. Its stderr is saved with the container logs.
     pub fn start(release: &Release, program: &str, topic: &str, endpoints: &[String]) -> Result<Self> {
         let (testbed, name) = (&release.testbed, format!("go-{program}"));
         let host = testbed.network.add_pod(&name)?;
@@ -58,8 +58,15 @@ impl GoProducer {
             client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &command_line)?;
         let journal = testbed.scratch.path(&format!("{name}.tsv"));
         let log = File::create(testbed.kubelet.log_dir().join(format!("{name}.log")))?;
-        command.stdin(Stdio::null()).stdout(File::create(&journal)?).stderr(log);
+        command.stdin(Stdio::piped()).stdout(File::create(&journal)?).stderr(log);
         Ok(Self { journal, child: command.spawn().with_context(|| format!("cannot start {name}"))?, _host: host })
+    }
+
+    /// Closes the program's stdin, waits until it exits, and returns its output.
+    pub fn finish(mut self) -> Result<String> {
+        let status = self.child.wait()?;
+        ensure!(status.success(), "the Go client failed: {status}");
+        Ok(std::fs::read_to_string(&self.journal)?)
     }
 }
 

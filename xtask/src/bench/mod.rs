@@ -47,6 +47,7 @@ pub fn run(args: &[String]) -> Result<()> {
         // This e2e scenario compares a rendered cluster with stock RocketMQ.
         [flag] if flag == "--cluster" => return e2e::run_scenarios(&["gaps-beside-stock"]),
         [flag] if flag == "--acl" => return e2e::run_scenarios(&["acl-throughput"]),
+        [flag] if flag == "--forward" => return e2e::run_scenarios(&["forwarding-idle"]),
         [] => DEFAULT_RUN_COUNT,
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
         _ => bail!("unknown arguments; `cargo xtask help` lists those of `bench`"),

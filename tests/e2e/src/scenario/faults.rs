@@ -13,6 +13,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{ContainerStop, Measurements, Seconds};
+use crate::rocketmq::cluster::Cluster;
 use crate::testbed::BROKERS_PER_GROUP;
 
 /// The exit code of a JVM that shuts down on SIGTERM.
@@ -175,6 +176,30 @@ pub fn await_replacement(release: &Release, deleted_pod: &PodHandle) -> Result<A
     wait_for("successor of the stopped Pod", REJOIN_TIMEOUT, || {
         let pod = release.testbed.kubelet.pod(&release.namespace, &deleted_pod.name);
         Ok(pod.filter(|pod| pod.uid != deleted_pod.uid && pod.snapshot().is_running))
+    })
+}
+
+/// Polls every name server during a switchover, and fails if one lists the group without a master.
+pub fn ensure_routes_keep_master<T: Send>(
+    release: &Release,
+    group: &str,
+    switchover: impl FnOnce() -> Result<T> + Send,
+) -> Result<T> {
+    std::thread::scope(|scope| {
+        let running = scope.spawn(switchover);
+        release.with_admin_client(|cluster| {
+            while !running.is_finished() {
+                for name_server in cluster.name_servers() {
+                    // A busy name server may time out, which is not a route.
+                    let Ok(routes) = Cluster::query_name_server(*name_server) else { continue };
+                    let has_master = routes.group(group).master().is_some();
+                    Assertion::OneMaster.check(has_master, || format!("{name_server} lists no master: {routes}"))?;
+                }
+                std::thread::sleep(Duration::from_millis(30));
+            }
+            Ok(())
+        })?;
+        running.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })
 }
 

@@ -43,6 +43,8 @@ pub enum ClientKind {
         /// The trusted CA certificates.
         ca_bundle: String,
     },
+    /// A client on the external network with ACL, TLS and otherwise default settings.
+    SecuredExternal { name_servers: String, credentials: [&'static str; 2], ca_bundle: String },
     /// A client on the external network.
     External {
         /// The name server addresses, as `host:port;host:port`.
@@ -74,6 +76,7 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
     let (host, hosts_file) = match kind {
         ClientKind::External { hosts, .. } => (None, hosts.clone()),
+        ClientKind::SecuredExternal { .. } => (None, String::new()),
         _ => (Some(Arc::new(testbed.network.add_pod(name)?)), String::new()),
     };
     let netns_path = match &host {
@@ -82,6 +85,7 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     };
     let name_servers = match kind {
         ClientKind::External { name_servers, .. }
+        | ClientKind::SecuredExternal { name_servers, .. }
         | ClientKind::DefaultSettings { name_servers, .. }
         | ClientKind::Authenticated { name_servers, .. } => name_servers.clone(),
         ClientKind::InCluster | ClientKind::Secured { .. } => internal_name_servers(release),
@@ -92,13 +96,17 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
         mounts: vec![jars.clone(), classes.clone(), dir.clone()],
         variables: match kind {
-            ClientKind::Secured { ca_bundle, .. } => vec![java_tls_env_var(&dir, ca_bundle)?],
+            ClientKind::Secured { ca_bundle, .. } | ClientKind::SecuredExternal { ca_bundle, .. } => {
+                vec![java_tls_env_var(&dir, ca_bundle)?]
+            }
             _ => Vec::new(),
         },
     };
     let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
     let (route_refresh, credentials) = match kind {
-        ClientKind::DefaultSettings { credentials, .. } => (DEFAULT_ROUTE_REFRESH, *credentials),
+        ClientKind::DefaultSettings { credentials, .. } | ClientKind::SecuredExternal { credentials, .. } => {
+            (DEFAULT_ROUTE_REFRESH, *credentials)
+        }
         ClientKind::Secured { credentials, .. } | ClientKind::Authenticated { credentials, .. } => {
             (ROUTE_REFRESH_INTERVAL, *credentials)
         }

@@ -26,7 +26,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
-    faults::stop_and_await_replacement(release, &master, measured)?;
+    faults::ensure_routes_keep_master(release, BROKER_GROUP, || {
+        faults::stop_and_await_replacement(release, &master, measured)
+    })?;
     traffic.await_acknowledgements()?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 

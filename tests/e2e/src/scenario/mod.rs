@@ -30,6 +30,7 @@ mod doc_commands;
 mod faults;
 mod files_deleted;
 mod footprint;
+mod forwarding;
 mod frozen;
 mod full_load;
 mod gaps;
@@ -200,6 +201,12 @@ pub const ALL: &[&Scenario] = &[
     &gaps::ACK_ONE_COPY,
     &gaps::UNTUNED_BENCHMARK,
     &default_clients::SCENARIO,
+    &forwarding::ONCE,
+    &forwarding::VERSION_5_5_1,
+    &forwarding::ROLLOUTS,
+    &forwarding::SECURED,
+    &forwarding::KILLED,
+    &forwarding::IDLE_COST,
     &footprint::SCENARIO,
     &helm::boot::SCENARIO,
     &outside::BY_ADDRESS,
@@ -212,6 +219,7 @@ pub const ALL: &[&Scenario] = &[
     &accounts::ACL_CHANGED,
     &acl::matrix::SCENARIO,
     &acl::matrix::EACH_VERSION,
+    &acl::matrix::WHILE_FORWARDING,
     &acl::clients::SCENARIO,
     &acl::clients::THROUGHPUT,
     &acl::rollouts::UPGRADED,
@@ -344,7 +352,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 6;
+        let named_tier_count = 7;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

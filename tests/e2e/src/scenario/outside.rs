@@ -56,7 +56,7 @@ pub const BY_ADDRESS: Scenario = Scenario {
 /// The node port of the first name server in examples/three-nodes.yaml.
 const THREE_NODES_NAMESRV_PORT: u16 = 29870;
 /// The node port that `rmq` gives the first name server by default.
-const DEFAULT_NAMESRV_NODE_PORT: u16 = 30001;
+pub(super) const DEFAULT_NAMESRV_NODE_PORT: u16 = 30001;
 
 /// A sysctl that makes dead TCP connections time out after six retransmissions instead of fifteen.
 const SHORT_TCP_TIMEOUT_SYSCTL: &str = "net.ipv4.tcp_retries2=6";
@@ -112,7 +112,7 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
 
 /// Returns the name servers as `host:port;host:port`. Name server `i` has the port `first_port + i`. Its host is
 /// `prefix` followed by `i`, or the address of node `i` if `prefix` is empty.
-fn name_servers(prefix: &str, first_port: u16) -> String {
+pub(super) fn name_servers(prefix: &str, first_port: u16) -> String {
     let mut servers = Vec::new();
     for (ordinal, (_, node_address)) in (0_u16..).zip(NODES) {
         let host = if prefix.is_empty() { node_address.to_owned() } else { format!("{prefix}{ordinal}") };

@@ -54,9 +54,19 @@ pub fn measure_ratio(tuned: &Producers, untuned: &Producers, measured: &mut Meas
     log_note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
     let [low, high] = MEDIAN_CONFIDENCE_INDEXES.map(|rank| ratios[rank]);
     log_note(measured, format!("throughput: the 95 % confidence interval of the median is {low:.2} to {high:.2}"));
-    let [cpu, stock_cpu] = [tuned, untuned].map(|producers| median(&mut producers.cpu_per_message.borrow_mut()));
+    let [cpu, stock_cpu] = [tuned, untuned].map(|producers| median(&mut producers.cpu_per_message.borrow().clone()));
     log_note(measured, format!("the brokers' CPU time per message: {cpu:.0} µs, and {stock_cpu:.0} µs for stock"));
     Ok(ratio)
+}
+
+/// After [`measure_ratio`], returns the median ratio of the brokers' CPU time per message, between the bounds of its
+/// confidence interval.
+pub fn cpu_ratio(tuned: &Producers, untuned: &Producers) -> [f64; 3] {
+    let (tuned, untuned) = (tuned.cpu_per_message.borrow(), untuned.cpu_per_message.borrow());
+    let mut ratios: Vec<f64> = tuned.iter().zip(untuned.iter()).map(|(with, without)| with / without).collect();
+    let ratio = median(&mut ratios);
+    let [low, high] = MEDIAN_CONFIDENCE_INDEXES.map(|rank| ratios[rank]);
+    [low, ratio, high]
 }
 
 /// Synchronous producers, one for each topic.

@@ -27,7 +27,7 @@ const LOGBACK_CONFIG: &str = include_str!("../../../java/logback.xml");
 /// JVM options for a small client on any supported JDK.
 const JVM_OPTIONS: [&str; 7] = [
     "-Xms32m",
-    "-Xmx96m",
+    "-Xmx192m",
     "-XX:+UseSerialGC",
     "-XX:TieredStopAtLevel=1",
     "-XX:-UsePerfData",
@@ -203,7 +203,12 @@ impl Driver {
 
     /// Starts a producer and a consumer for each message type. Each type uses a topic that is named after it.
     pub fn start_mixed_workload(&self, message_types: &[&str]) -> Result<MixedWorkload> {
-        self.run_command(&format!("mixture start {}", message_types.join(",")), STOP_TIMEOUT)
+        self.start_paced_workload(&message_types.join(","), Duration::from_millis(50))
+    }
+
+    /// Adds comma-separated message types to the mixed workload, with this pause between two sends.
+    pub fn start_paced_workload(&self, message_types: &str, pause: Duration) -> Result<MixedWorkload> {
+        self.run_command(&format!("mixture start {message_types} {}", pause.as_millis()), STOP_TIMEOUT)
     }
 
     /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.

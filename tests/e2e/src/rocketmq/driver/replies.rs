@@ -74,13 +74,15 @@ pub struct MessageTypeStats {
     pub disordered: u64,
     /// The longest interval without a successful send, in milliseconds.
     pub longest_ms: u64,
+    /// The longest time from the start of a send, or the end of its delay, to the delivery, in milliseconds.
+    pub delay_ms: u64,
     /// The number of failed sends, by error.
     pub errors: BTreeMap<String, u64>,
 }
 
 impl fmt::Display for MessageTypeStats {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { acknowledged, lost, twice, disordered, longest_ms, errors } = self;
+        let Self { acknowledged, lost, twice, disordered, longest_ms, errors, .. } = self;
         write!(out, "{acknowledged} acknowledged, {lost} lost, {twice} twice, {disordered} out of order, ")?;
         write!(out, "{longest_ms} ms without a send")?;
         errors.iter().try_for_each(|(text, count)| write!(out, "; {count} x {text}"))

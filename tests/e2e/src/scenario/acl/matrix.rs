@@ -1,17 +1,19 @@
 //! Sends every request to a broker and a proxy as each kind of user, and compares the verdicts.
 
 use std::collections::BTreeSet;
+use std::net::SocketAddr;
 
 use anyhow::{Context, Result, ensure};
 
 use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, install};
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::process::capture_stdout;
+use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::accounts::{ADMIN_CREDENTIALS, ORDERS_PASSWORD};
 use crate::scenario::harness::Harness;
-use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, forwarding};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -29,6 +31,14 @@ pub const EACH_VERSION: Scenario = Scenario {
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::RocketMq("5.3.3"), Tool::RocketMq("5.4.0")],
     run: check_each_version,
+};
+
+pub const WHILE_FORWARDING: Scenario = Scenario {
+    name: "acl-forwarding",
+    description: "`acl-matrix` against a stopping master that forwards requests",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5],
+    run: check_while_forwarding,
 };
 
 /// The verdicts of tests/e2e/acl/RequestMatrix.java. Each entry is `SERVER USER TARGET REQUEST`.
@@ -79,6 +89,18 @@ fn check_default_version(harness: &mut Harness, measured: &mut Measurements) -> 
     Ok(())
 }
 
+fn check_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let settings = format!("{},mode=controller,nodes=null,external=null,proxy=null", forwarding::SETTINGS);
+    let release = install(harness, "acl", &settings, measured)?;
+    let old_master = forwarding::start_forwarding(&release)?.snapshot().address.context("no Pod address")?;
+    let verdicts = send_requests(&release, (old_master, 10911).into(), "forwarding", measured)?;
+    Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed())?;
+    let mut missing = &expected() - &verdicts.allowed;
+    missing.retain(|request| request.starts_with("broker "));
+    Assertion::Accounts.check(missing.is_empty(), || format!("requests are not allowed: {missing:#?}"))?;
+    harness.delete_release(&release)
+}
+
 fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let reference = collect(harness, "version=5.5.1", measured)?;
     ensure!(reference.leaks.is_empty(), "stock 5.5.1 returns a password: {:?}", reference.leaks);
@@ -110,6 +132,17 @@ fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Res
 /// Runs the matrix on a new cluster, which it leaves unusable and therefore deletes.
 fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -> Result<Verdicts> {
     let release = install(harness, "acl", settings, measured)?;
+    let verdicts = send_requests(&release, release.pod_address("broker", 30011)?, settings, measured)?;
+    harness.delete_release(&release)?;
+    Ok(verdicts)
+}
+
+fn send_requests(
+    release: &Release,
+    broker: SocketAddr,
+    settings: &str,
+    measured: &mut Measurements,
+) -> Result<Verdicts> {
     let testbed = &release.testbed;
     let host = testbed.network.add_pod("matrix")?;
     let jars = testbed.tools.rocketmq.get("5.5.0").context("no jars of RocketMQ 5.5.0")?;
@@ -124,7 +157,7 @@ fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -
     let mut java = client_container::java_command(&testbed.tools, &testbed.scratch, "matrix", &config)?;
     java.args(["-XX:TieredStopAtLevel=1", "-Duser.home=/tmp", "-cp"]).arg(jars.join("*"));
     java.arg(sources.join("RequestMatrix.java")).args([ADMIN_CREDENTIALS[1], ORDERS_PASSWORD]);
-    java.arg(release.pod_address("broker", 30011)?.to_string());
+    java.arg(broker.to_string());
     if !release.pods("proxy").is_empty() {
         for port in [PROXY_PORT, 8081] {
             java.arg(release.pod_address("proxy", port)?.to_string());
@@ -148,6 +181,5 @@ fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -
         denied.len(),
         leaks.len()
     ));
-    harness.delete_release(&release)?;
     Ok(verdicts)
 }

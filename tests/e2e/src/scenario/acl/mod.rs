@@ -33,7 +33,8 @@ fn install(harness: &mut Harness, namespace: &str, settings: &str, measured: &mu
     let release = Release::prepare(&harness.testbed, namespace, &arguments, |_| Ok(()))?;
     add_password_secrets(&release)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-    await_groups(&release, &[BROKER_GROUP], 1, measured)?;
+    let brokers = if settings.contains("mode=controller") { 3 } else { 1 };
+    await_groups(&release, &[BROKER_GROUP], brokers, measured)?;
     topics::await_topics_created(&release)?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&release))?;
     Ok(release)

@@ -1,0 +1,183 @@
+//! Restarts masters with `broker.rollout.forward` while default clients run.
+
+mod applications;
+
+use std::sync::Arc;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use super::accounts::{self, ORDERS_PASSWORD};
+use super::gaps::log_note;
+use super::harness::{BROKER_GROUP, Harness};
+use super::throughput::{self, Producers};
+use super::traffic::ClientKind;
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, outside, placement};
+use crate::kubelet::pods::PodHandle;
+use crate::process::wait_for;
+use crate::progress::log_progress;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
+use crate::tools::Tool;
+use applications::{Applications, declared_topics};
+
+pub const ONCE: Scenario = Scenario {
+    name: "forwarding",
+    description: "the master's Pod is deleted: routes keep a master, and default Java and Go clients keep sending",
+    tier: RunTier::Always,
+    tools: &[ROCKETMQ_5, Tool::GoProducers],
+    run: |harness, measured| delete_master(harness, "5.5.0", measured),
+};
+
+pub const VERSION_5_5_1: Scenario = Scenario {
+    name: "forwarding-5-5-1",
+    description: "`forwarding` on RocketMQ 5.5.1",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5, Tool::RocketMq("5.5.1"), Tool::GoProducers],
+    run: |harness, measured| delete_master(harness, "5.5.1", measured),
+};
+
+pub const ROLLOUTS: Scenario = Scenario {
+    name: "forwarding-rollouts",
+    description: "five rolling restarts and five drains fail no send of a default Java or Go client",
+    tier: RunTier::All,
+    run: roll_plain_cluster,
+    ..ONCE
+};
+
+pub const SECURED: Scenario = Scenario {
+    name: "forwarding-secured",
+    description: "`forwarding-rollouts` with ACL, TLS and node ports",
+    run: roll_secured_cluster,
+    ..ROLLOUTS
+};
+
+pub const KILLED: Scenario = Scenario {
+    name: "forwarding-killed",
+    description: "the old and then the new master is killed during forwarding, and no acknowledged message is lost",
+    run: kill_while_forwarding,
+    ..ROLLOUTS
+};
+
+pub const IDLE_COST: Scenario = Scenario {
+    name: "forwarding-idle",
+    description: "the brokers' CPU time per message with forwarding enabled and idle, beside a cluster without it",
+    tier: RunTier::Named,
+    tools: &[ROCKETMQ_5],
+    run: compare_idle_cost,
+};
+
+/// The clients use every thread pool that stores messages, which takes the default amount of direct memory.
+pub const SETTINGS: &str = "broker.rollout.forward=true,broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
+
+const ROUNDS: usize = 5;
+
+/// On a slow machine, a switchover can outlast the sends that wait for it. Without forwarding, hundreds fail.
+const MAX_FAILURES_WITHOUT_TIMING: u64 = 100;
+
+fn install(harness: &mut Harness, version: &str, measured: &mut Measurements) -> Result<Release> {
+    let settings = format!("{SETTINGS},version={version}");
+    harness.install_dedicated_cluster("forwarding", &["--set", &settings, "--set-json", &declared_topics()], measured)
+}
+
+/// Deletes the master's Pod, and returns it once it forwards requests.
+pub fn start_forwarding(release: &Release) -> Result<Arc<PodHandle>> {
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    let count_starts = || release.pod_logs(&master.name).matches("forwarding client requests to").count();
+    let earlier_starts = count_starts();
+    log_progress(&format!("{} is deleted", master.name));
+    release.testbed.client().delete(&master.object_reference(), &json!({}))?;
+    wait_for("forwarding", Duration::from_secs(90), || Ok((count_starts() > earlier_starts).then_some(())))?;
+    Ok(master)
+}
+
+fn delete_master(harness: &mut Harness, version: &str, measured: &mut Measurements) -> Result<()> {
+    let release = install(harness, version, measured)?;
+    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    let master = faults::ensure_routes_keep_master(&release, BROKER_GROUP, || start_forwarding(&release))?;
+    faults::await_replacement(&release, &master)?;
+    ensure!(release.pod_logs(&master.name).contains("forwarding ended after"), "forwarding ended early");
+    check_failures(applications, MAX_FAILURES_WITHOUT_TIMING, measured)?;
+    harness.delete_release(&release)
+}
+
+fn check_failures(applications: Applications<'_>, limit: u64, measured: &mut Measurements) -> Result<()> {
+    let kinds = applications.verify(measured)?;
+    let failed: u64 = kinds.values().flat_map(|stats| stats.errors.values()).sum();
+    let acknowledged: u64 = kinds.values().map(|stats| stats.acknowledged).sum();
+    log_note(measured, format!("{failed} failed sends, {acknowledged} acknowledged messages"));
+    Assertion::InClusterSends.check(failed <= limit, || format!("{failed} sends failed"))
+}
+
+fn roll_plain_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = install(harness, "5.5.0", measured)?;
+    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    restart_and_drain(&release, applications, measured)?;
+    harness.delete_release(&release)
+}
+
+fn roll_secured_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let files = ["-f", "examples/by-address.yaml", "-f", "tests/e2e/values/forwarding-secured.yaml"];
+    let topics = declared_topics();
+    let arguments = [files, ["--set", SETTINGS, "--set-json", &topics]].concat();
+    let (release, authority) = accounts::install(harness, &arguments, measured)?;
+    let credentials = ["orders", ORDERS_PASSWORD];
+    let name_servers = outside::name_servers("", outside::DEFAULT_NAMESRV_NODE_PORT);
+    let client = ClientKind::SecuredExternal { name_servers, credentials, ca_bundle: authority.certificate_pem()? };
+    restart_and_drain(&release, Applications::start(&release, &client, credentials)?, measured)?;
+    harness.delete_release(&release)
+}
+
+fn restart_and_drain(release: &Release, applications: Applications<'_>, measured: &mut Measurements) -> Result<()> {
+    for _ in 0..ROUNDS {
+        let begin = Instant::now();
+        let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+        placement::kubectl_drain(&release.testbed, &master.node, "240s")?;
+        log_note(measured, format!("drain of {}: {} s", master.node, begin.elapsed().as_secs()));
+        release.testbed.cordon(&master.node, false)?;
+        faults::await_replacement(release, &master)?;
+        faults::await_all_rollouts(release)?;
+
+        let begin = Instant::now();
+        faults::rolling_restart(release, "broker")?;
+        log_note(measured, format!("rolling restart: {} s", begin.elapsed().as_secs()));
+    }
+    check_failures(applications, 0, measured)
+}
+
+fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = install(harness, "5.5.0", measured)?;
+    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    for kills_new_master in [false, true] {
+        let old_master = start_forwarding(&release)?;
+        sleep(Duration::from_secs(3));
+        if kills_new_master {
+            faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
+        } else {
+            old_master.kill();
+        }
+        faults::await_replacement(&release, &old_master)?;
+        let exit_code = release.testbed.kubelet.last_termination(&old_master.uid).map(|end| end.exit_code);
+        ensure!(kills_new_master || exit_code == Some(137), "the old master was not killed: {exit_code:?}");
+        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    }
+    applications.verify(measured)?;
+    harness.delete_release(&release)
+}
+
+fn compare_idle_cost(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let enabled = harness.install_dedicated_cluster("forward", &["--set", "broker.rollout.forward=true"], measured)?;
+    let disabled = harness.install_dedicated_cluster("default", &[], measured)?;
+    let (with, without) = (Producers::start_and_warm_up(&enabled)?, Producers::start_and_warm_up(&disabled)?);
+    throughput::measure_ratio(&with, &without, measured)?;
+    let [low, ratio, high] = throughput::cpu_ratio(&with, &without);
+    let result = format!("CPU time per message: {ratio:.3} of the default (95 % interval: {low:.3} to {high:.3})");
+    log_note(measured, result.clone());
+    harness.delete_release(&enabled)?;
+    harness.delete_release(&disabled)?;
+    Assertion::Rate.check(ratio <= 1.03 || low <= 1.0, || result)
+}
