@@ -69,7 +69,8 @@ pub(super) fn install(
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
-    let tls_data = authority.sign(&render_certificate(&release)?)?;
+    let mut tls_data = authority.sign(&render_certificate(&release)?)?;
+    tls_data["ca.crt"] = authority.certificate_pem()?.into();
     add_password_secrets(&release)?;
     release.add_secret(TLS_SECRET_NAME, &tls_data)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
