@@ -1,6 +1,6 @@
 # Creates topics and consumer groups with mqadmin, and exits when every server has them.
 # Each argument is `topic NAME QUEUES [TYPE|-] [PERMISSION]` or `group NAME [ordered]`.
-# It never removes queues or changes a message type.
+# It never removes queues or narrows a message type.
 declare -A current
 
 # mqadmin PATTERN ARGUMENT...: mqadmin exits with 0 even on failure, so its output must match PATTERN.
@@ -48,7 +48,7 @@ reconcile_topic() {
   local key="topic $1" queues=$2 type=${3:--} options=() booleans=(false true)
   local readable=${current["$key readQueueNums"]:-0} writable=${current["$key writeQueueNums"]:-0}
   local permission=${current["$key perm"]:-6} flags=${current["$key topicSysFlag"]:-0}
-  if [[ ${current["$key attributes"]} =~ \"message.type\":\"([A-Z]+) ]]; then
+  if [[ ${current["$key attributes"]} =~ \"message.type\":\"([A-Z]+) && ($type != MIXED || ${BASH_REMATCH[1]} == MIXED) ]]; then
     [[ $type == - || $type == "${BASH_REMATCH[1]}" ]] || echo "${server%%.*}: $key keeps type ${BASH_REMATCH[1]}"
   elif [[ $type != - && ($type != NORMAL || $writable == 0) ]]; then
     options=(-a "+message.type=$type")

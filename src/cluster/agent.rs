@@ -13,7 +13,7 @@ pub(crate) const MIN_HEAP_MIB: u64 = 16;
 impl Cluster {
     /// Returns the `agent` section of the values. It is `None` only for a cluster that was not resolved from values.
     pub(crate) fn agent(&self) -> Option<&Fact<Agent>> {
-        self.brokers.process.workload.agent.as_ref()
+        self.resolved().agent.as_ref()
     }
 
     pub(crate) fn has_agent(&self) -> bool {
@@ -21,8 +21,8 @@ impl Cluster {
     }
 
     /// Returns `broker.rollout.forward` if it is true.
-    pub(crate) fn requested_forwarding(&self) -> Option<&Fact<bool>> {
-        self.brokers.process.workload.forward.as_ref().filter(|forward| forward.value)
+    pub(crate) fn requested_forwarding(&self) -> Option<&Fact<()>> {
+        self.resolved().forward.as_ref()
     }
 
     /// Returns true if a stopping master forwards client requests to its successor.
@@ -50,9 +50,9 @@ impl Cluster {
         }
     }
 
-    /// Returns true if brokers load the `rmq` Java agent (`-javaagent`).
+    /// Returns true if brokers load the `rmq` Java agent (`-javaagent`). RocketMQ 4 reports no replication status to it.
     pub(crate) fn has_broker_agent(&self) -> bool {
-        self.has_agent() && self.has_master_and_replicas()
+        self.has_agent() && self.has_master_and_replicas() && self.version.is_v5()
     }
 
     /// Returns true for the modes that use RocketMQ's own replication instead of Raft.
@@ -63,7 +63,7 @@ impl Cluster {
     /// Returns true if the toolbox can usefully make a broker group read-only: clients can switch to another group, in
     /// this cluster or in the one that `namesrv.join` refers to.
     pub(crate) fn needs_broker_groups_command(&self) -> bool {
-        self.toolbox.is_some() && (!self.name_servers.joined.is_empty() || self.groups.len() > 1)
+        self.toolbox.is_some() && (self.is_migrating() || self.groups.len() > 1)
     }
 
     /// Returns the name of the Java agent's volume in the Pods of a role. The name differs from all user volume names.

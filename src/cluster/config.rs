@@ -1,6 +1,63 @@
-//! Looks up the user's broker.conf settings.
+//! Looks up the user's settings for the config files.
 
-use super::{Brokers, ConfigEntry};
+use super::{Brokers, Cluster, ConfigEntry};
+use crate::rocketmq::keys::{ConfigFile, DefaultValue};
+
+/// The key without which brokers reject a topic of the type `mixed`.
+pub(crate) const MIXED_TOPICS_KEY: &str = "enableMixedMessageType";
+
+/// A limit that brokers and proxies both enforce.
+pub(crate) struct SharedLimit {
+    pub(crate) broker_key: &'static str,
+    pub(crate) proxy_key: &'static str,
+    /// How many of the proxy's units make one of the broker's.
+    factor: u64,
+}
+
+pub(crate) const SHARED_LIMITS: [SharedLimit; 2] = [
+    SharedLimit { broker_key: "maxMessageSize", proxy_key: "maxMessageSize", factor: 1 },
+    SharedLimit { broker_key: "timerMaxDelaySec", proxy_key: "maxDelayTimeMills", factor: 1000 },
+];
+
+impl SharedLimit {
+    /// Returns the brokers' limit in the proxy's unit.
+    pub(crate) fn of_brokers(&self, cluster: &Cluster) -> Option<u64> {
+        cluster.broker_setting(self.broker_key)?.trim().parse::<u64>().ok()?.checked_mul(self.factor)
+    }
+}
+
+impl Cluster {
+    /// Returns the user's entries for a config file. There are none if no server reads the file.
+    pub(crate) fn config_entries(&self, file: ConfigFile) -> Vec<ConfigEntry> {
+        let resolved = self.resolved();
+        let located = match file {
+            ConfigFile::Broker => return [self.brokers.config.as_slice(), &self.brokers.config_unchecked].concat(),
+            ConfigFile::NameServer if !self.shares_name_servers() => &resolved.namesrv_config,
+            ConfigFile::Controller if self.controllers.is_some() => &resolved.controller_config,
+            ConfigFile::Proxy if self.proxies.is_some() => &resolved.proxy_config,
+            _ => return Vec::new(),
+        };
+        located.iter().cloned().map(|[key, value]| ConfigEntry { key, value }).collect()
+    }
+
+    pub(crate) fn config_entry(&self, file: ConfigFile, key: &str) -> Option<ConfigEntry> {
+        self.config_entries(file).into_iter().rfind(|entry| *entry.key == key)
+    }
+
+    /// Returns RocketMQ's default for a key, if it is a constant.
+    pub(crate) fn stock_default(&self, file: ConfigFile, key: &str) -> Option<&'static str> {
+        if let DefaultValue::Value(text) = self.keys.table.key(file, key)?.default { Some(text) } else { None }
+    }
+
+    /// Returns the user's value for a broker.conf key, or else RocketMQ's default.
+    pub(crate) fn broker_setting(&self, key: &str) -> Option<&str> {
+        self.brokers.config_entry(key).map(|entry| entry.value.as_str()).or_else(|| self.stock_default(ConfigFile::Broker, key))
+    }
+
+    pub(crate) fn has_mixed_topic(&self) -> bool {
+        self.version.is_v5() && self.topics.iter().flat_map(|declared| &declared.topics).any(|topic| topic.is_mixed)
+    }
+}
 
 impl Brokers {
     /// Returns the user's entry for a broker.conf key. `configUnchecked` takes precedence over `config`.

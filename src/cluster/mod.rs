@@ -8,7 +8,7 @@
 
 pub(crate) mod access_control;
 pub(crate) mod agent;
-mod config;
+pub(crate) mod config;
 mod console;
 mod encryption;
 mod external;
@@ -129,6 +129,20 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    pub(crate) fn resolved(&self) -> &crate::values::Resolved {
+        &self.brokers.process.workload.resolved
+    }
+
+    /// Returns true if the cluster has no name servers of its own, and uses those in `namesrv.join`.
+    pub(crate) fn shares_name_servers(&self) -> bool {
+        *self.name_servers.replicas == 0
+    }
+
+    /// Returns true if brokers register with their own name servers and with those of another cluster.
+    pub(crate) fn is_migrating(&self) -> bool {
+        !self.name_servers.joined.is_empty() && !self.shares_name_servers()
+    }
+
     /// Returns true when a controller runs inside each name server.
     pub fn has_embedded_controllers(&self) -> bool {
         self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_none())
@@ -155,7 +169,7 @@ impl Cluster {
         let proxies = self.proxies.as_ref().map(|proxies| &proxies.process);
         let topics = self.topics.as_ref().map(|topics| &topics.process);
         let tools = self.toolbox.iter().chain(topics).chain(console).chain(exporter);
-        required.into_iter().chain(controllers).chain(proxies).chain(tools)
+        required.into_iter().skip(self.shares_name_servers().into()).chain(controllers).chain(proxies).chain(tools)
     }
 }
 

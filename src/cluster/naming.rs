@@ -21,6 +21,9 @@ pub const MERGED_CONFIG_DIR: &str = "/run/rocketmq";
 /// The default mount path of the agent.
 pub(crate) const AGENT_DIR: &str = "/opt/rmq-agent";
 
+/// The default mount path of the `store` volume.
+pub(crate) const STORE_DIR: &str = "/home/rocketmq/store";
+
 /// The default name of the agent's volume.
 pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The volume with the toolbox's scripts.

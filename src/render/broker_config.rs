@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
+use crate::cluster::config::MIXED_TOPICS_KEY;
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::retention::{BATCH_KEY, Retention};
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role};
@@ -20,7 +21,7 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
     let name_servers = &cluster.name_servers;
     // During a migration, brokers also register with the name servers of the other cluster.
-    let other_cluster = name_servers.joined.iter().map(|address| address.as_str());
+    let other_cluster = name_servers.joined.iter().filter(|_| cluster.is_migrating()).map(|address| address.as_str());
     let namesrv_addr = [&*name_servers.address_list].into_iter().chain(other_cluster).collect::<Vec<_>>().join(";");
     let mut derived = vec![
         ("brokerClusterName", cluster.cluster_name.as_str()),
@@ -59,8 +60,10 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
                 0 => "ASYNC_MASTER",
                 _ => "SLAVE",
             };
-            derived.extend([("brokerId", ordinal.as_str()), ("brokerRole", role), ("haListenPort", &replication_port)]);
-            derived.push(("inSyncReplicas", &min_replicas));
+            derived.extend([("brokerId", ordinal.as_str()), ("brokerRole", role)]);
+            if cluster.version.is_v5() {
+                derived.extend([("haListenPort", replication_port.as_str()), ("inSyncReplicas", &min_replicas)]);
+            }
         }
         Replication::Standalone => derived.extend([("brokerId", "0"), ("brokerRole", "ASYNC_MASTER")]),
     }
@@ -94,6 +97,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .into_iter()
         .flatten()
         .copied()
+        .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
     settings.extend(timer_roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));

@@ -51,6 +51,7 @@ templates! {
     "pod-service.yaml.j2",
     "prometheus-rule.yaml.j2",
     "proxy-deployment.yaml.j2",
+    "proxy-ingress.yaml.j2",
     "proxy-service.yaml.j2",
     "service-account.yaml.j2",
     "smoke-test-job.yaml.j2",

@@ -21,6 +21,9 @@ pub const CONTROLLER: u16 = 9878;
 /// `grpcServerPort` of the proxy (5.0.0 `proxy/.../ProxyConfig.java`).
 pub const PROXY_GRPC: u16 = 8081;
 
+/// The port on which an Ingress serves gRPC clients.
+pub(crate) const HTTPS: u16 = 443;
+
 /// `remotingListenPort` of the proxy (5.1.0 `proxy/.../ProxyConfig.java`).
 pub const PROXY_REMOTING: u16 = 8080;
 

@@ -1,6 +1,7 @@
-//! The keys of broker.conf that `rmq` derives from other values.
+//! The config keys that `rmq` derives from other values.
 
 use super::Mode::{self, Controller, Dledger, Replicated};
+use crate::rocketmq::keys::{ConfigClass, ConfigFile, Key, Table};
 
 /// The broker.conf keys that `rmq` sets in every mode, as (key, help shown if the user sets the key).
 pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
@@ -45,4 +46,49 @@ pub(crate) const MODE_SPECIFIC_KEYS: &[(&str, &[Mode], &str)] = &[
 pub fn is_derived_key(key: &str) -> bool {
     DERIVED_KEYS.iter().any(|(derived, _)| *derived == key)
         || MODE_SPECIFIC_KEYS.iter().any(|(derived, ..)| *derived == key)
+}
+
+/// The section of the values whose `config` holds each file's keys.
+pub(crate) const CONFIG_SECTIONS: [(&str, ConfigFile); 4] = [
+    ("broker", ConfigFile::Broker),
+    ("proxy", ConfigFile::Proxy),
+    ("controller", ConfigFile::Controller),
+    ("namesrv", ConfigFile::NameServer),
+];
+
+/// Returns a key of a section's `config`. An embedded controller's keys belong to the controller's section.
+pub(crate) fn section_key(table: Table, file: ConfigFile, name: &str) -> Option<Key> {
+    let key = table.key(file, name)?;
+    let is_for_controller = matches!(key.class, ConfigClass::ControllerConfig | ConfigClass::JraftConfig);
+    (file != ConfigFile::NameServer || !is_for_controller).then_some(key)
+}
+
+/// If `rmq` derives a key of a name server, controller or proxy, returns the field that it derives the key from.
+pub(crate) fn source_field(file: ConfigFile, key: &str) -> Option<&'static str> {
+    use ConfigFile::{Broker, Controller, NameServer, Proxy};
+    Some(match (file, key) {
+        (Broker, _) => return None,
+        (NameServer | Controller, "rocketmqHome") => "image.home",
+        (NameServer | Controller, "useTLS")
+        | (Proxy, "tlsTestModeEnable" | "tlsCertPath" | "tlsKeyPath" | "tlsKeyPassword") => "tls",
+        (NameServer, "listenPort") => "namesrv.port",
+        (NameServer, "enableControllerInNamesrv") => "controller.placement",
+        (Controller | Proxy, "metricsExporterType" | "metricsPromExporterHost" | "metricsPromExporterPort") => "metrics",
+        (Controller, "listenPort" | "controllerType" | "controllerStorePath") => "mode",
+        (Controller, _) if key.starts_with("controllerDLeger") || key.starts_with("jRaft") => "controller.replicas",
+        (Proxy, "rocketMQClusterName") => "clusterName",
+        (Proxy, "namesrvAddr" | "namesrvDomain" | "namesrvDomainSubgroup") => "namesrv",
+        (Proxy, "proxyMode" | "brokerConfigPath") => "proxy.enabled",
+        (Proxy, "grpcServerPort" | "useEndpointPortFromRequest") => "proxy.service",
+        (Proxy, "remotingListenPort") => "proxy.remotingPort",
+        (Proxy, "remotingAccessAddr") => "proxy.address",
+        (Proxy, "messageDelayLevel") => "broker.config.messageDelayLevel",
+        // A proxy reaches the brokers as the administrator, so only its own checks restrict a client.
+        (
+            Proxy,
+            "enableACL" | "enableAclRpcHookForClusterMode" | "innerClientAuthenticationCredentials" | "initAuthenticationUser",
+        ) => "acl",
+        (Proxy, _) if key.starts_with("authentication") || key.starts_with("authorization") => "acl",
+        _ => return None,
+    })
 }

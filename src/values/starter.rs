@@ -106,6 +106,10 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
         writer.write_section("broker.rollout");
         writer.write_field("", "broker.rollout.forward", "true");
     }
+    if options.mode == Mode::Controller && matches!(options.storage, Storage::Claim(_)) {
+        writer.write_section("controller");
+        writer.write_string("controller.size", "20Gi");
+    }
     writer.write_section("external");
     writer.write_string("external.type", options.external.as_str());
     writer.write_section("console");

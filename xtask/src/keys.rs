@@ -96,7 +96,17 @@ fn build_key_tables(
         let should_keep = |release: &Release| !was_dumped(release);
         copy_existing_definitions(class.name, releases, should_keep, tables.entry(class.name).or_default())?;
     }
+    copy_existing_definitions(PLUG_INS, releases, |release| !should_dump(release), tables.entry(PLUG_INS).or_default())?;
     Ok(tables)
+}
+
+/// The table of the classes that a broker's config can name. It has the format of a key table.
+const PLUG_INS: &str = "PlugIns";
+
+fn dump_plug_ins(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
+    let output = process::output(release.java_command("PlugInDump", &[])?.arg(release.fetch_jars()?))?;
+    let entry = |class: &str| (PLUG_INS, class.to_owned(), ("class".to_owned(), "null".to_owned()));
+    Ok(String::from_utf8(output)?.lines().map(entry).collect())
 }
 
 fn table_path(class: &str) -> PathBuf {
@@ -126,7 +136,7 @@ fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyD
     let first = dump_keys_in_environment(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_keys_in_environment(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
     ensure!(first.keys().eq(second.keys()), "the keys depend on the machine");
-    let mut keys = Vec::new();
+    let mut keys = dump_plug_ins(release)?;
     for ((class, key), first_definition) in first {
         let (kind, first_default) = first_definition;
         let (_, second_default) = &second[&(class, key.clone())];

@@ -158,7 +158,7 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
             _ => NOT_ASSESSED,
         },
         // A type is set or unset (RocketMQ 4 has no topic types), or the topic ends up with both permissions.
-        ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
+        ("type", "" | "-", _) | ("type", _, "" | "-" | "MIXED") | ("allow", "6", "") | ("allow", _, "6") => {
             Verdict::Harmless("no permission is removed")
         }
         ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted_permission_message()),

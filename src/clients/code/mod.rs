@@ -186,7 +186,7 @@ fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result
         topic: access.topic.clone().unwrap_or_else(|| DEFAULT_TOPIC.to_owned()),
         group: DEFAULT_CONSUMER_GROUP,
         accounts: access.has_accounts,
-        tls: uses_tls(access, language),
+        tls: uses_tls(access, language, reach),
         advice: troubleshooting_hints(access, reach),
     };
     let render_file = |source: &FileSource| match source {
@@ -224,8 +224,12 @@ fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Dia
     }
 }
 
-fn uses_tls(access: &Access, language: &Language) -> bool {
-    let cluster_offers_tls = access.tls != Tls::Nowhere;
+fn uses_tls(access: &Access, language: &Language, reach: &Reach) -> bool {
+    // An Ingress terminates TLS itself.
+    let grpc = access.services.iter().find(|endpoint| endpoint.is_grpc()).and_then(|endpoint| endpoint.outside.as_ref());
+    let ingress = grpc.filter(|outside| outside.port == u32::from(crate::rocketmq::ports::HTTPS));
+    let uses_ingress = ingress.is_some_and(|outside| reach.name_servers == [format!("{}:{}", outside.address, outside.port)]);
+    let cluster_offers_tls = access.tls != Tls::Nowhere || uses_ingress;
     cluster_offers_tls && language.certificate_trust != CertificateTrust::NoTls
 }
 
@@ -262,7 +266,7 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<St
         let credentials = "Set RMQ_ACCESS_KEY and RMQ_SECRET_KEY to an ACL user's name and password";
         lines.push(format!("{credentials}; see `acl.users` in the values."));
     }
-    if uses_tls(access, language) {
+    if uses_tls(access, language, reach) {
         lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
     if access.topic.is_none() {

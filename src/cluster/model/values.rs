@@ -8,12 +8,13 @@ use crate::values::{Acknowledge, AntiAffinity, Exposure, Mode, PersistenceType};
 
 impl From<&Cluster> for Model {
     fn from(cluster: &Cluster) -> Self {
+        let has_name_servers = !cluster.shares_name_servers();
         Self {
             // `road` is the kind of input, and `registries` holds the name server Pods.
             road: ModelSource::Values,
             accepts_data_loss: *cluster.accepts_data_loss,
-            name_servers: vec![cluster.name_servers.replicas.clone()],
-            registries: vec![name_server_pods(cluster)],
+            name_servers: Vec::from_iter(has_name_servers.then(|| cluster.name_servers.replicas.clone())),
+            registries: Vec::from_iter(has_name_servers.then(|| name_server_pods(cluster))),
             controllers: cluster.controllers.iter().map(|resolved| model_controllers(cluster, resolved)).collect(),
             brokers: vec![model_brokers(cluster)],
             proxies: cluster.proxies.iter().map(|resolved| model_proxies(cluster, resolved)).collect(),

@@ -74,7 +74,7 @@ impl From<&Cluster> for Access {
             dns_strategy: cluster.dns_strategy.clone(),
             nodes: cluster.nodes.clone(),
             external: cluster.external.clone(),
-            endpoints: name_servers.chain(brokers).collect(),
+            endpoints: name_servers.chain(shared_name_servers(cluster)).chain(brokers).collect(),
             services: controller_endpoints(cluster)
                 .into_iter()
                 .chain(proxy_endpoints(cluster))
@@ -104,11 +104,12 @@ impl Access {
             let in_cluster = format!("{}.{}", endpoint.service, self.release.namespace);
             [endpoint.service.clone(), format!("{in_cluster}.svc"), in_cluster, endpoint.fqdn.clone()]
         };
-        let endpoints = self.endpoints.iter().chain(&self.services);
+        let own = self.endpoints.iter().filter(|endpoint| !endpoint.is_shared());
+        let endpoints = own.clone().chain(&self.services);
         let external_hosts =
             endpoints.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
         let proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
-        let pod_wildcards = self.endpoints.iter().filter_map(wildcard);
+        let pod_wildcards = own.filter_map(wildcard);
         pod_wildcards.chain(proxies.flat_map(service_names)).chain(external_hosts).collect()
     }
 }
@@ -146,6 +147,19 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
         service,
         pod,
     }
+}
+
+/// Returns the name servers of `namesrv.join`, if the cluster has none of its own.
+fn shared_name_servers(cluster: &Cluster) -> Vec<Endpoint> {
+    let mut endpoints = Vec::new();
+    for address in cluster.name_servers.joined.iter().filter(|_| cluster.shares_name_servers()) {
+        let Some((host, Ok(port))) = address.rsplit_once(':').map(|(host, port)| (host.to_owned(), port.parse())) else { continue };
+        let is_cluster_name = !host.contains('.') || host.split('.').any(|label| label == "svc" || label.ends_with("-headless"));
+        let external = ExternalAddress { at: host.clone(), address: host.clone(), is_node: false };
+        let outside = (!is_cluster_name).then(|| ExternalEndpoint::from_address(external, port));
+        endpoints.push(Endpoint { role: Role::NameServer, pod: host.clone(), service: host.clone(), fqdn: host, port, inner: Vec::new(), outside });
+    }
+    endpoints
 }
 
 /// Returns a name server's node port endpoint. Nodes are assigned round-robin, because every node serves the port.
@@ -208,7 +222,12 @@ fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     };
     let external_grpc_port = proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port);
     let remoting_port = *proxies.remoting_port;
-    vec![endpoint(ports::PROXY_GRPC, external_grpc_port), endpoint(remoting_port, remoting_port)]
+    let mut grpc = endpoint(ports::PROXY_GRPC, external_grpc_port);
+    if let Some(ingress) = &cluster.resolved().proxy_ingress {
+        let address = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
+        grpc.outside = Some(ExternalEndpoint::from_address(address, ports::HTTPS.into()));
+    }
+    vec![grpc, endpoint(remoting_port, remoting_port)]
 }
 
 /// Returns the endpoint of RocketMQ Dashboard, if enabled. Its external address is that of the Ingress, else that of

@@ -39,6 +39,11 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
+    /// Returns true for another cluster's name server, of which only the address is known.
+    pub(crate) fn is_shared(&self) -> bool {
+        self.role == Role::NameServer && self.pod == self.fqdn
+    }
+
     /// Returns true for the gRPC port of a proxy.
     pub fn is_grpc(&self) -> bool {
         let serves_grpc = match self.inner.first() {

@@ -161,9 +161,10 @@ impl Access {
         // Clients need only one name server, so unexposed name servers are omitted if any is exposed.
         let has_exposed = name_server_endpoints(reachable).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
+        let may_miss_name_servers = !position.is_in_cluster() && endpoints.iter().any(Endpoint::is_shared);
         Reach {
             // If the input has no brokers, their advertised addresses are unknown, so success is uncertain.
-            is_unsure: verdict != Verdict::Fails && !self.has_brokers(),
+            is_unsure: verdict != Verdict::Fails && (!self.has_brokers() || may_miss_name_servers),
             name_servers: deduplicate(
                 name_server_endpoints(reachable).filter(is_listed).map(|server| name_server_address(server, position)),
             ),
@@ -254,6 +255,9 @@ impl Access {
     /// Returns the DNS name that a client at `position` must resolve to reach `endpoint`, if there is one.
     fn required_dns_name(&self, endpoint: &Endpoint, position: Position) -> Option<Name> {
         let is_name_server = endpoint.role == Role::NameServer;
+        if let Some(outside) = endpoint.outside.as_ref().filter(|_| endpoint.is_shared()) {
+            return network_dns_name(outside);
+        }
         if position.is_in_cluster() && (is_name_server || *self.external.advertise == Advertised::Service) {
             return Some(cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
         }

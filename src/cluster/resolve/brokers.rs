@@ -5,14 +5,11 @@ use crate::cluster::{
     Advertised, BrokerGroup, Brokers, ConfigEntry, External, ExternalAddress, Fact, Image, Member, Release,
     Replication, Role, naming,
 };
-use crate::rocketmq::ports;
+use crate::rocketmq::{Version, ports};
 use crate::values::{Exposure, GroupOverride, Mode, Persistence, PersistenceType};
 
 /// The UID and GID of `rocketmq` in the official images.
 pub(super) const ROCKETMQ_UID: i64 = 3000;
-
-/// The mount path of the `store` PVC. It is fixed, because `volumeClaimTemplates` are immutable.
-pub(super) const STORE_PATH: &str = "/home/rocketmq/store";
 
 /// The default port of the first broker with `external.type: nodePort`.
 /// It is in the low part of the default node port range, which Kubernetes reserves for static assignment.
@@ -45,8 +42,8 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
     }
 }
 
-pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &External) -> Vec<BrokerGroup> {
-    let builder = GroupBuilder { input, release, external, first_port: *first_broker_port(input, external) };
+pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &External, version: Version) -> Vec<BrokerGroup> {
+    let builder = GroupBuilder { input, release, external, version, first_port: *first_broker_port(input, external) };
     (0..input.values.broker.groups).map(|index| builder.build_group(index)).collect()
 }
 
@@ -63,8 +60,8 @@ fn first_broker_port(input: &ResolveInput<'_>, external: &External) -> Fact<u32>
     input.field_fact("broker.port", u32::from(port))
 }
 
-/// Converts the broker.conf settings under `field` to entries that have the source location of each key and value.
-fn config_entries<'a>(
+/// Converts the settings under `field` to entries that have the source location of each key and value.
+pub(super) fn config_entries<'a>(
     input: &ResolveInput<'_>,
     field: &str,
     config: impl IntoIterator<Item = (&'a String, &'a String)>,
@@ -81,6 +78,7 @@ fn config_entries<'a>(
 
 /// Derives the names, ports and nodes of the brokers.
 struct GroupBuilder<'a> {
+    version: Version,
     input: &'a ResolveInput<'a>,
     release: &'a Release,
     external: &'a External,
@@ -110,7 +108,7 @@ impl GroupBuilder<'_> {
                 ),
                 Mode::Standalone => Replication::Standalone,
             },
-            store_path: override_or_default(overrides, |o| &o.store_path, STORE_PATH),
+            store_path: override_or_default(overrides, |o| &o.store_path, naming::STORE_DIR),
             uid: overrides.and_then(|overrides| overrides.uid).unwrap_or(ROCKETMQ_UID),
             stateful_set,
             copy_port: replication_port,
@@ -123,6 +121,8 @@ impl GroupBuilder<'_> {
     fn replication_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
             (Exposure::HostNetwork, _) => self.main_port(group, 0).saturating_add(1),
+            // RocketMQ 4 always replicates on the port after the master's.
+            (_, Mode::Replicated) if !self.version.is_v5() => self.main_port(group, 0).saturating_add(1),
             (_, Mode::Dledger) => u32::from(ports::DLEDGER),
             (_, Mode::Controller | Mode::Replicated | Mode::Standalone) => u32::from(ports::REPLICATION),
         }

@@ -6,7 +6,7 @@ use crate::cluster::{
     Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
 };
-use crate::rocketmq::{Version, ports};
+use crate::rocketmq::Version;
 use crate::values::{Exposure, ServiceType, Values};
 
 /// The image repository of the official RocketMQ Dashboard.
@@ -21,7 +21,10 @@ pub(super) fn name_servers(
     let namesrv = &input.values.namesrv;
     let jvm = input.jvm_settings(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
     let stateful_set = naming::name_servers(&release.name);
-    let addresses = pod_addresses(input, release, &stateful_set, (namesrv.replicas, namesrv.port));
+    let addresses = match namesrv.replicas {
+        0 => namesrv.join.clone(),
+        replicas => pod_addresses(input, release, &stateful_set, (replicas, namesrv.port)),
+    };
     // `namesrv.join` lists the name servers of another cluster, which brokers also register with.
     let join_address =
         |(index, address): (usize, &String)| input.field_fact(&format!("namesrv.join[{index}]"), address.clone());
@@ -49,7 +52,8 @@ pub(super) fn proxies(
     let jvm = input.jvm_settings(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
     let name = naming::proxies(&release.name);
     let external_address = match proxy.service {
-        ServiceType::ClusterIp => None,
+        ServiceType::ClusterIp if proxy.address.is_empty() => None,
+        ServiceType::ClusterIp => Some(ExternalAddress { at: name.clone(), address: proxy.address.clone(), is_node: false }),
         ServiceType::NodePort => node_port_address(input, &proxy.address),
         ServiceType::LoadBalancer => external.load_balancer_at(&name),
     };
@@ -62,7 +66,7 @@ pub(super) fn proxies(
         node_port: has_node_ports.then(|| input.field_fact("proxy.nodePort", proxy.node_port)),
         remoting_port: match proxy.service {
             ServiceType::ClusterIp | ServiceType::LoadBalancer => {
-                input.field_fact("proxy.service", ports::PROXY_REMOTING)
+                input.field_fact("proxy.remotingPort", proxy.remoting_port)
             }
             ServiceType::NodePort => input.field_fact("proxy.remotingNodePort", proxy.remoting_node_port),
         },

@@ -7,10 +7,12 @@ mod accounts;
 mod brokers;
 mod clients;
 mod components;
+mod conflicts;
 mod controllers;
 mod images;
 mod release;
 mod reserved;
+mod storage;
 mod tls;
 mod topics;
 mod unused;
@@ -25,6 +27,7 @@ use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::k8s::Quantity;
 use crate::k8s::patch;
+use crate::values::schema::defaults;
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
 use crate::yaml::Node;
 
@@ -145,7 +148,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         nodes: resolve_nodes(&input),
         name_servers: components::name_servers(&input, &image, &release, &external),
         controllers: controllers::controllers(&input, &image, &release),
-        groups: brokers::groups(&input, &release, &external),
+        groups: brokers::groups(&input, &release, &external, *version),
         brokers: brokers::brokers(&input, &image, &external),
         proxies: components::proxies(&input, &image, &release, &external),
         acl: Some(&input.values.acl).filter(|acl| acl.enabled).map(|acl| input.field_fact("acl.enabled", acl.clone())),
@@ -166,9 +169,9 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         image,
         external,
     };
-    cluster.brokers.process.workload.agent = Some(input.field_fact("agent.enabled", input.values.agent.clone()));
-    cluster.brokers.process.workload.forward =
-        Some(input.field_fact("broker.rollout.forward", input.values.broker.rollout.forward));
+    *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster);
+    conflicts::check(&input, &cluster, &mut diagnostics);
+    storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
     clients::check_clients(&input, &mut diagnostics);
@@ -176,6 +179,30 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
     unused::check_unused_keys(&input, &cluster, &mut diagnostics);
     Report::ok(cluster).prepend(diagnostics)
+}
+
+fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Resolved {
+    let Values { agent, broker, namesrv, controller, proxy, init_resources, .. } = input.values;
+    let config = |field, settings| brokers::config_entries(input, field, settings).into_iter().map(|entry| [entry.key, entry.value]).collect();
+    let field = "broker.coordinator.resources";
+    let written = defaults::section_with_defaults(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
+    let coordinator = resolve_resources(input, field, &values::schema::decode(&written).unwrap_or_default());
+    let init = resolve_resources(input, "initResources", init_resources);
+    let has_ingress = proxy.enabled && !proxy.ingress.host.is_empty();
+    values::Resolved {
+        agent: Some(input.field_fact("agent.enabled", agent.clone())),
+        forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
+        namesrv_config: config("namesrv.config", &namesrv.config),
+        controller_config: config("controller.config", &controller.config),
+        proxy_config: config("proxy.config", &proxy.config),
+        existing_claims: storage::existing_claims(input),
+        controller_class: controller.storage_class.clone(),
+        provisioned: storage::provisioned(input, cluster),
+        namesrv_persistence: Some(namesrv.persistence.clone()).filter(|persistence| persistence.enabled),
+        proxy_ingress: has_ingress.then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
+        coordinator_resources: [coordinator.requests, coordinator.limits],
+        init_resources: [init.requests, init.limits],
+    }
 }
 
 /// Returns true if the annotation should be copied to rendered objects. The bookkeeping annotations of kubectl and

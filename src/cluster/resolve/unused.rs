@@ -108,9 +108,21 @@ impl UnusedKeyChecker<'_> {
                 &["proxy.nodePort", "proxy.remotingNodePort"],
                 "these node ports are only used with `proxy.service: NodePort`",
             );
-            let reason = "it is only used with `proxy.service: NodePort`; set a load balancer's address in \
-                 `external.loadBalancer.addresses`";
-            self.report(&["proxy.address"], reason);
+            if proxy.service == ServiceType::LoadBalancer {
+                self.report(&["proxy.address"], "a load balancer's address is set in `external.loadBalancer.addresses`");
+            }
+        } else {
+            self.report(&["proxy.remotingPort"], "with `proxy.service: NodePort`, the port is `proxy.remotingNodePort`");
+        }
+        if proxy.enabled && proxy.ingress.host.is_empty() {
+            self.report_section("proxy.ingress", &["host"], "no Ingress is rendered without `proxy.ingress.host`");
+        }
+        if self.cluster.shares_name_servers() {
+            self.report_section("namesrv", &["replicas", "join"], "`namesrv.replicas` is 0");
+        } else if !self.values.namesrv.persistence.enabled {
+            self.report_section("namesrv.persistence", &[], "`namesrv.persistence.enabled` is false");
+        } else if self.cluster.has_embedded_controllers() {
+            self.report_section("namesrv.persistence", &[], "the KV config is stored on the embedded controllers' volumes");
         }
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");
@@ -207,7 +219,7 @@ impl UnusedKeyChecker<'_> {
             self.report(&["controller"], "controllers are only deployed with `mode: controller`");
         } else if self.cluster.has_embedded_controllers() {
             let reason = "the controllers are embedded in the name servers, and share their Pods and JVMs";
-            self.report_section("controller", &["placement", "size"], reason);
+            self.report_section("controller", &["placement", "size", "storageClass", "config"], reason);
         }
         if !Role::ALL.iter().any(|role| self.cluster.mounts_agent(*role) || self.cluster.loads_acl_provider(*role)) {
             self.report(&["agent.embed"], "no Pod of this cluster mounts a jar");
@@ -252,7 +264,12 @@ impl UnusedKeyChecker<'_> {
         }
         if kind != PersistenceType::Claim {
             let reason = "a StorageClass is only used with `broker.persistence.type: claim`";
-            self.report(&["broker.persistence.storageClass"], reason);
+            self.report(&["broker.persistence.storageClass", "controller.storageClass"], reason);
+            self.report(&["broker.persistence.subPath"], "`broker.persistence.type` is not `claim`");
+        }
+        if kind != PersistenceType::Claim || self.cluster.resolved().provisioned.is_empty() {
+            let fields = ["broker.persistence.accessModes", "broker.persistence.selector"];
+            self.report(&fields, "the brokers' volumes are already determined");
         }
         if matches!(kind, PersistenceType::Claim | PersistenceType::EmptyDir) {
             self.report(&["broker.persistence.path"], "only `local` and `hostPath` volumes use a path on the node");

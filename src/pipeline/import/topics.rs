@@ -36,7 +36,7 @@ struct Topic {
     write_queues: Option<i64>,
     /// The `PERM_READ` and `PERM_WRITE` bits of the topic's `perm` field.
     permission: i64,
-    message_type: MessageType,
+    message_type: &'static str,
 }
 
 impl Topics {
@@ -126,13 +126,14 @@ fn take_permission_bits(fields: &mut MappingReader<'_>) -> i64 {
 }
 
 /// Returns the message type, and reports every other attribute that is not at its default.
-fn take_message_type(fields: &mut MappingReader<'_>) -> MessageType {
-    let mut message_type = MessageType::Normal;
+fn take_message_type(fields: &mut MappingReader<'_>) -> &'static str {
+    let mut message_type = MessageType::Normal.as_str();
     for (key, item) in fields.take_mapping("attributes") {
         let detail = format!("{key}={}", item.display_value());
         if key == "message.type" {
             match MessageType::parse(&item.display_value().to_ascii_lowercase()) {
-                Some(known) => message_type = known,
+                Some(known) => message_type = known.as_str(),
+ None if item.display_value() == "MIXED" => message_type = crate::values::Topic::MIXED,
                 None => fields.report(Reason::MessageType, &detail),
             }
         } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.display_value())) {
@@ -175,11 +176,11 @@ fn to_value(name: &str, configs: &[Topic], warnings: &mut Warnings) -> Option<Va
         }
     };
     let queues = queues_value(name, configs, read_queues, write_queues, warnings);
-    if configs.iter().any(|topic| topic.message_type == MessageType::Fifo) {
+    if configs.iter().any(|topic| topic.message_type == MessageType::Fifo.as_str()) {
         warnings.add(Reason::MessageOrder, name);
     }
     let message_type =
-        if first.message_type == MessageType::Normal { Value::Null } else { first.message_type.as_str().into() };
+        if first.message_type == MessageType::Normal.as_str() { Value::Null } else { first.message_type.into() };
     Some(mapping([("name", name.into()), ("queues", queues), ("type", message_type), ("allow", allow)]))
 }
 

@@ -111,8 +111,7 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
         "Check that a StorageClass is marked (default); otherwise the broker Pods stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
-    let persistence = &cluster.brokers.persistence;
-    let uses_default_class = persistence.r#type == PersistenceType::Claim && persistence.storage_class.is_empty();
+    let uses_default_class = cluster.resolved().provisioned.iter().any(|(_, class)| class.is_empty());
     uses_default_class.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
 }
 

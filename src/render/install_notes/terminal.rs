@@ -76,7 +76,7 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
         Mode::Standalone => Localized("{} broker(s) without replication", "{} 个 Broker（无副本）"),
     };
     let brokers = description.format(language, &[&broker_count, &cluster.groups.len().to_string()]);
-    let servers = cluster.name_servers.replicas.to_string();
+    let servers = cluster.name_servers.address_list.split(';').count().to_string();
     let summary = Localized(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
         "RocketMQ {}：{}，{} 个 NameServer，命名空间 {}\n",

@@ -151,7 +151,10 @@ pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
         return None;
     }
     let pod_pattern = format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0));
-    let pvc_pattern = naming::claim(CLAIM_TEMPLATE_NAME, &pod_pattern);
+    let mut pvc_pattern = naming::claim(CLAIM_TEMPLATE_NAME, &pod_pattern);
+    for claim in cluster.resolved().existing_claims.values() {
+        pvc_pattern.extend(["|", &claim.replace('.', "[.]")]);
+    }
     let matchers = format!("namespace=\"{}\", persistentvolumeclaim=~\"{pvc_pattern}\"", cluster.release.namespace);
     let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{matchers}}}");
     let (used, free) = (bytes("used"), bytes("available"));

@@ -21,9 +21,6 @@ const JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
 const RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
 const PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 
-/// The memory request and limit of a sidecar or init container that runs the agent with its default heap.
-pub(super) const MEMORY_REQUEST_AND_LIMIT: [&str; 2] = ["64Mi", "128Mi"];
-
 /// The maximum heap of agent commands that read the metadata of all topics. The JVM commits only the memory it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
 

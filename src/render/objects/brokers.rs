@@ -165,12 +165,12 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
         config => config_map_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
         // Without the agent, a replica is ready before it has caught up.
-        min_ready_seconds => if cluster.has_master_and_replicas() && !cluster.has_agent() { 30 } else { 10 },
+        min_ready_seconds => if cluster.has_master_and_replicas() && !cluster.has_broker_agent() { 30 } else { 10 },
         keeps_config => cluster.mounts_startup_config(),
         coordinator => subtree(sequence(coordinator::container(cluster, group))),
         is_raft => matches!(group.replication, Replication::Dledger(_)),
         logback_mount => logback::mount(cluster, Role::Broker),
-        store => store::store_context(cluster, &group.store_path, &cluster.brokers.persistence.size),
+        store => store::Store::of_brokers(cluster, group).context(),
     };
     workload_object("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra_context)
 }
@@ -235,7 +235,7 @@ fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
         let raft_port = group.copy_port;
         return ProbeHandlers::tcp(shared_port.unwrap_or(raft_port));
     }
-    if !cluster.has_agent() {
+    if !cluster.has_broker_agent() {
         let handler = shared_port.map_or_else(|| ProbeHandler::script(scripts::BROKER_PORT_PROBE), ProbeHandler::Port);
         return ProbeHandlers { startup: handler.clone(), liveness: handler.clone(), readiness: handler };
     }

@@ -14,12 +14,10 @@ use crate::cluster::{Cluster, Controllers, Process, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
-use crate::rocketmq::{ports, properties};
+use crate::rocketmq::keys::ConfigFile;
+use crate::rocketmq::ports;
 
 const COMPONENT: Component = Component::Part(Role::Controller);
-
-/// The mount path of the store volume.
-const STORE_PATH: &str = "/home/rocketmq/store";
 
 pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
     startup: ProbeTiming { period: 5, timeout: 5, failure_threshold: 60 },
@@ -67,18 +65,22 @@ pub(super) fn config_files(
     extra_settings: &[(&str, &str)],
 ) -> Vec<ConfigMapFile> {
     let metrics: Vec<_> = BuiltinMetrics::for_controllers(cluster).settings().collect();
+    let mut overrides = cluster.config_entries(ConfigFile::Controller);
+    if cluster.has_embedded_controllers() {
+        overrides.extend(cluster.config_entries(ConfigFile::NameServer));
+    }
     let file = |ordinal| {
         let id = format!("n{ordinal}");
         let settings = [
             ("controllerDLegerGroup", controllers.stateful_set.as_str()),
             ("controllerDLegerPeers", &controllers.peers),
             ("controllerDLegerSelfId", &id),
-            ("controllerStorePath", &format!("{STORE_PATH}/controller")),
+            ("controllerStorePath", &format!("{}/controller", naming::STORE_DIR)),
             ("scanInactiveMasterInterval", "30000"),
             ("scanNotActiveBrokerInterval", "1000"),
         ];
         let metrics = metrics.iter().map(|(key, value)| (*key, value.as_str()));
-        let text = properties::write(extra_settings.iter().copied().chain(settings).chain(metrics));
+        let text = java::config_text(extra_settings.iter().copied().chain(settings).chain(metrics), &overrides);
         ConfigMapFile { name: format!("{}.conf", naming::pod(&controllers.stateful_set, ordinal)), text }
     };
     (0..*controllers.replicas).map(file).collect()
@@ -86,7 +88,7 @@ pub(super) fn config_files(
 
 /// Returns the template context for a controller's store.
 pub(super) fn store_context(cluster: &Cluster, controllers: &Controllers) -> Value {
-    storage::store_context(cluster, STORE_PATH, &controllers.size)
+    storage::Store::beside_brokers(cluster, &controllers.size, &cluster.resolved().controller_class).context()
 }
 
 /// Returns the controllers' local PVs, if the persistence type is `local`. Controller i is on node i.

@@ -2,7 +2,7 @@
 
 use super::java::CONFIG_DIR;
 use super::pod::{Env, HelperContainer, helper_container, read_only_mount, writable_mount};
-use super::{agent, credentials, store, tls};
+use super::{agent, credentials, resources, store, tls};
 use crate::cluster::{BrokerGroup, Cluster, Role};
 use crate::render::subtree::mapping;
 use crate::yaml;
@@ -31,7 +31,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let mounts = [read_only_mount("config", CONFIG_DIR)]
         .into_iter()
         .chain(cluster.mounts_startup_config().then_some(startup_config))
-        .chain([store::mount(cluster.brokers.persistence.r#type, &group.store_path), writable_mount("tmp", "/tmp")])
+        .chain([store::Store::of_brokers(cluster, group).mount(), writable_mount("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker))
         .chain([agent::mount(cluster, Role::Broker)])
         .chain(tls::ca_mount(cluster));
@@ -51,8 +51,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
             .chain(copy_offsets)
             .collect(),
         env: tls::with_tls_env(cluster, env),
-        cpu: "20m",
-        memory: agent::MEMORY_REQUEST_AND_LIMIT,
+        resources: resources::resources(cluster.resolved().coordinator_resources.each_ref()),
         mounts: mounts.collect(),
     };
     Some(helper_container(cluster, container))

@@ -19,7 +19,7 @@ const OLD_CLUSTER_ALIAS: &str = "old-cluster";
 
 /// Returns an init container that fails if the other cluster already uses the broker's name.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
-    if !matches!(component, Component::Broker(_)) || !joins_other_cluster(cluster) || !cluster.has_agent() {
+    if !matches!(component, Component::Broker(_)) || cluster.name_servers.joined.is_empty() || !cluster.has_agent() {
         return None;
     }
     let env = with_joined_env(cluster, Env::default()).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
@@ -28,21 +28,20 @@ pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<
         command: agent::command(cluster, Role::Broker),
         args: vec!["join".to_owned()],
         env: env.set_from_field("POD_NAME", "metadata.name"),
-        cpu: "10m",
-        memory: agent::MEMORY_REQUEST_AND_LIMIT,
+        resources: super::resources::init_resources(cluster, [64, 128]),
         mounts: vec![pod::read_only_mount("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
     };
     Some(pod::helper_container(cluster, container))
 }
 
-fn joins_other_cluster(cluster: &Cluster) -> bool {
-    !cluster.name_servers.joined.is_empty()
-}
-
-/// Sets the variable `JOINED` to the name servers of the cluster that this one joins (`namesrv.join`), if any.
+/// Tells the agent which brokers are this cluster's. During a migration, `JOINED` lists the other cluster's name
+/// servers. Otherwise, other clusters may share the name servers, and only the cluster name identifies the brokers.
 pub(super) fn with_joined_env(cluster: &Cluster, env: Env) -> Env {
+    if !cluster.is_migrating() {
+        return env.set("RMQ_OWN_CLUSTER", &cluster.cluster_name);
+    }
     let joined: Vec<&str> = cluster.name_servers.joined.iter().map(|address| address.as_str()).collect();
-    if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
+    env.set("JOINED", &joined.join(" "))
 }
 
 /// Returns the toolbox's `broker-groups` script, or `None` if the toolbox does not need it.
@@ -67,7 +66,7 @@ pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
     let script_as =
         |name: &str| pod::file_mount(SCRIPTS_VOLUME, format!("{}/bin/{name}", cluster.image.home), SCRIPT_NAME);
     let mut mounts = vec![script_as(SCRIPT_NAME)];
-    if joins_other_cluster(cluster) {
+    if cluster.is_migrating() {
         mounts.push(script_as(OLD_CLUSTER_ALIAS));
     }
     mounts.extend(credentials::account_mount(cluster));

@@ -69,8 +69,7 @@ pub(super) fn init_container(cluster: &Cluster, process: &Process) -> Option<yam
         command: vec!["bash".to_owned(), "-c".to_owned()],
         args: vec![WAIT_SCRIPT.to_owned()],
         env,
-        cpu: "10m",
-        memory: ["128Mi", "256Mi"],
+        resources: super::resources::init_resources(cluster, [128, 256]),
         mounts: vec![pod::writable_mount("tmp", "/tmp")],
     };
     if is_stock_proxy {

@@ -21,6 +21,7 @@ mod pod;
 mod policies;
 mod probe;
 mod proxies;
+mod resources;
 mod smoke_test;
 mod spring_boot;
 mod store;

@@ -13,8 +13,8 @@ use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
-use crate::rocketmq::properties;
-use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
+use crate::rocketmq::keys::ConfigFile;
+use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType};
 
 const COMPONENT: Component = Component::Part(Role::NameServer);
 const CONFIG_FILE: &str = "namesrv.conf";
@@ -26,6 +26,9 @@ const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
 };
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+    if cluster.shares_name_servers() {
+ return Ok(());
+ }
     let name = naming::name_servers(&cluster.release.name);
     let files = config_files(cluster, renderer)?;
     let checksum = network::checksum_annotation(&files);
@@ -94,12 +97,17 @@ const STARTUP_DELAY_SETTINGS: [(&str, &str); 2] = [("needWaitForService", "true"
 /// Returns the config files. Name servers share one file, unless they embed controllers.
 fn config_files(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<Vec<ConfigMapFile>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
+    let kv_path = format!("{}/namesrv/kvConfig.json", naming::STORE_DIR);
+    let overrides = cluster.config_entries(ConfigFile::NameServer);
     let mut settings = vec![("listenPort", listen_port.as_str())];
     if *cluster.mode == Mode::Controller && cluster.version.supports_wait_for_service() {
         settings.extend(STARTUP_DELAY_SETTINGS);
     }
+    if cluster.resolved().namesrv_persistence.is_some() {
+        settings.push(("kvConfigPath", &kv_path));
+    }
     let mut files = match embedded_controllers(cluster) {
-        None => vec![ConfigMapFile { name: CONFIG_FILE.to_owned(), text: properties::write(settings) }],
+        None => vec![ConfigMapFile { name: CONFIG_FILE.to_owned(), text: java::config_text(settings, &overrides) }],
         Some(controllers) => {
             settings.push(("enableControllerInNamesrv", "true"));
             controllers::config_files(cluster, controllers, &settings)
@@ -125,10 +133,20 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object 
         config => naming::config(&name, config_suffix(cluster)),
         replicas => *cluster.name_servers.replicas,
         logback_mount => logback::mount(cluster, Role::NameServer),
-        store => embedded_controllers(cluster)
-            .map_or_else(store::no_store_context, |controllers| controllers::store_context(cluster, controllers)),
+        has_controllers => cluster.has_embedded_controllers(),
+        store => store_context(cluster),
     };
     workload_object("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra_context)
+}
+
+fn store_context(cluster: &Cluster) -> minijinja::Value {
+    if let Some(controllers) = embedded_controllers(cluster) {
+        return controllers::store_context(cluster, controllers);
+    }
+    let Some(persistence) = &cluster.resolved().namesrv_persistence else { return store::no_store_context() };
+    let mut store = store::Store::beside_brokers(cluster, &persistence.size, &persistence.storage_class);
+    store.settings.r#type = PersistenceType::Claim;
+    store.context()
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {

@@ -9,8 +9,8 @@ use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
 use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
-use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
-use crate::k8s::Quantity;
+use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
+use super::resources::{init_resources, resources};
 use crate::render::Component;
 use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
@@ -47,7 +47,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     annotations.extend(settings.annotations);
     let is_broker = matches!(settings.component, Component::Broker(_));
     if !cluster.has_agent()
-        && ((is_broker && cluster.has_master_and_replicas()) || settings.process.role == Role::Proxy)
+        && ((is_broker && cluster.has_master_and_replicas() && cluster.version.is_v5()) || settings.process.role == Role::Proxy)
     {
         annotations.insert(NO_AGENT_ANNOTATION.to_owned(), "true".to_owned());
     }
@@ -174,7 +174,7 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
         liveness_probe => subtree(liveness),
         readiness_probe => subtree(readiness),
         lifecycle => subtree(pre_stop),
-        resources => resources(&process.memory.resources),
+        resources => subtree(resources([&process.memory.resources.requests, &process.memory.resources.limits])),
         extra_mounts => subtree(sequence(mounts)),
     }
 }
@@ -301,8 +301,7 @@ pub(super) fn script_container(
         command: vec!["bash".to_owned(), "-c".to_owned()],
         args: vec![script.to_owned()],
         env: env.set_from_field("POD_NAME", "metadata.name"),
-        cpu: "10m",
-        memory: ["32Mi", "64Mi"],
+        resources: init_resources(cluster, [32, 64]),
         mounts,
     };
     helper_container(cluster, container)
@@ -314,17 +313,12 @@ pub(super) struct HelperContainer<'a> {
     pub(super) command: Vec<String>,
     pub(super) args: Vec<String>,
     pub(super) env: Env,
-    /// The CPU request.
-    pub(super) cpu: &'static str,
-    /// The memory request and limit.
-    pub(super) memory: [&'static str; 2],
+    pub(super) resources: yaml::Value,
     pub(super) mounts: Vec<yaml::Value>,
 }
 
 pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>) -> yaml::Value {
-    let [request, limit] = container.memory;
     let Env(env_variables) = container.env;
-    let requests = mapping([("cpu", container.cpu.into()), ("memory", request.into())]);
     let security = mapping([
         ("allowPrivilegeEscalation", false.into()),
         ("readOnlyRootFilesystem", true.into()),
@@ -337,20 +331,10 @@ pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>
         ("command", sequence(container.command.into_iter().map(yaml::Value::from))),
         ("args", sequence(container.args.iter().map(|arg| escape_dollars(arg).into()))),
         ("env", sequence(env_variables)),
-        ("resources", mapping([("requests", requests), ("limits", mapping([("memory", limit.into())]))])),
+        ("resources", container.resources),
         ("securityContext", security),
         ("volumeMounts", sequence(container.mounts)),
     ])
-}
-
-/// Returns a container's `resources` field as a template value. Empty `requests` or `limits` become null.
-fn resources(resources: &Resources) -> Value {
-    let mapping_or_null = |amounts: &BTreeMap<String, Fact<Quantity>>| {
-        let entries = mapping(amounts.iter().map(|(name, amount)| (name.clone(), amount.as_str().into())));
-        if amounts.is_empty() { yaml::Value::Null } else { entries }
-    };
-    let (requests, limits) = (mapping_or_null(&resources.requests), mapping_or_null(&resources.limits));
-    subtree(mapping([("requests", requests), ("limits", limits)]))
 }
 
 #[cfg(test)]

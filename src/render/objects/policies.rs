@@ -71,7 +71,10 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     if cluster.has_embedded_controllers() {
         name_server_ports.extend(controller_ports(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
-    let mut policies = vec![policy(cluster, Role::NameServer, naming::name_servers, name_server_ports)];
+    let mut policies = Vec::new();
+    if !cluster.shares_name_servers() {
+        policies.push(policy(cluster, Role::NameServer, naming::name_servers, name_server_ports));
+    }
     let has_dedicated_controllers =
         cluster.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some());
     if has_dedicated_controllers {

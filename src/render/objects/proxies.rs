@@ -1,7 +1,7 @@
 //! The proxies.
 
 use minijinja::context;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::java;
 use super::logback;
@@ -15,9 +15,11 @@ use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::broker_config::shared_acl_settings;
 use crate::render::builtin_metrics::BuiltinMetrics;
-use crate::render::subtree::{port_or_null, subtree};
+use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
 use crate::rocketmq::ports;
-use crate::values::AntiAffinity;
+use crate::values::{AntiAffinity, ProxyIngress};
+use crate::cluster::config::SHARED_LIMITS;
+use crate::rocketmq::keys::{ConfigFile, KeyType};
 
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
@@ -43,6 +45,9 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     files.extend(cluster.has_agent().then(|| agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
     renderer.emit(service(cluster, proxies))?;
+    if let Some(spec) = &cluster.resolved().proxy_ingress {
+ renderer.emit(ingress(cluster, spec))?;
+ }
     renderer.emit(deployment(cluster, proxies, checksum))?;
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
@@ -72,9 +77,7 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
             }
         }
         settings.extend(tls::proxy_settings(cluster));
-        if let Some(bytes) = cluster.brokers.config_number(MAX_MESSAGE_SIZE_KEY) {
-            settings.insert(MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into());
-        }
+        settings.extend(settings_from_values(cluster));
     }
     for (key, value) in BuiltinMetrics::new(cluster).settings() {
         // The port must be a JSON number; the other settings stay strings.
@@ -86,9 +89,62 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     format!("{settings:#}\n")
 }
 
-/// The config key for the maximum message size. `rmq` copies the brokers' value to the proxies, which otherwise reject
-/// gRPC messages above 4 MiB.
-const MAX_MESSAGE_SIZE_KEY: &str = "maxMessageSize";
+/// Returns the settings that follow the brokers' config, and then those of `proxy.config`.
+fn settings_from_values(cluster: &Cluster) -> Vec<(String, Value)> {
+    let mut settings: Vec<(String, Value)> = Vec::new();
+    for limit in SHARED_LIMITS {
+        if let Some(value) = limit.of_brokers(cluster)
+            && cluster.stock_default(ConfigFile::Proxy, limit.proxy_key) != Some(&value.to_string())
+        {
+            settings.push((limit.proxy_key.to_owned(), value.into()));
+        }
+    }
+    if cluster.shares_name_servers() {
+        // Proxies exchange their consumer lists through this topic, which must not span two clusters.
+        let topic = format!("DefaultHeartBeatSyncerTopic-{}", cluster.release.name);
+        settings.push(("heartbeatSyncerTopicName".to_owned(), topic.into()));
+    }
+    let mut entries = cluster.config_entries(ConfigFile::Proxy);
+    if entries.iter().any(|entry| *entry.key == "useDelayLevel") {
+        entries.extend(cluster.brokers.config_entry("messageDelayLevel").cloned());
+    }
+    for entry in entries {
+        let text = entry.value.as_str();
+        let typed = match cluster.keys.table.key(ConfigFile::Proxy, &entry.key).map(|key| key.kind) {
+            Some(KeyType::Bool) => Some(text.eq_ignore_ascii_case("true").into()),
+            Some(KeyType::Int | KeyType::Long) => text.parse::<i64>().ok().map(Value::from),
+            _ => None,
+        };
+        settings.push((entry.key.value, typed.unwrap_or_else(|| text.into())));
+    }
+    settings
+}
+
+/// The settings that ingress-nginx needs for RocketMQ's gRPC protocol. A client's calls must reach the proxy that has
+/// its telemetry stream, and that stream is long-lived and mostly idle.
+const NGINX_SETTINGS: [(&str, &str); 4] = [
+    ("upstream-hash-by", "$http_x_mq_client_id"),
+    ("proxy-read-timeout", "86400"),
+    ("proxy-send-timeout", "86400"),
+    ("proxy-body-size", "0"),
+];
+
+fn ingress(cluster: &Cluster, spec: &ProxyIngress) -> Object {
+    let mut meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
+    let protocol = ("backend-protocol", if cluster.tls.is_some() { "GRPCS" } else { "GRPC" });
+    for (name, value) in NGINX_SETTINGS.into_iter().chain([protocol]) {
+        meta.annotations.insert(format!("nginx.ingress.kubernetes.io/{name}"), value.to_owned());
+    }
+    meta.annotations.extend(spec.annotations.clone());
+    let tls = mapping([("hosts", sequence([spec.host.as_str().into()])), ("secretName", text_or_null(&spec.tls_secret))]);
+    let extra_context = context! {
+        class => subtree(text_or_null(&spec.class_name)),
+        tls => subtree(sequence([tls])),
+        host => &spec.host,
+        port => ports::PROXY_GRPC,
+    };
+    super::object("proxy-ingress.yaml.j2", meta, extra_context)
+}
 
 /// With ACL, a proxy fetches users and permissions from the brokers, using its own credentials.
 const ACL_SETTINGS: [(&str, &str); 3] = [

@@ -18,13 +18,22 @@ pub fn deadline(cluster: &Cluster) -> u32 {
     cluster.smoke_test.timeout.saturating_add(DEADLINE_MARGIN_SECONDS)
 }
 
+/// On shared name servers, a topic of the usual name would also have queues in the other clusters.
+fn script(cluster: &Cluster) -> String {
+    if !cluster.shares_name_servers() {
+        return SCRIPT.to_owned();
+    }
+    SCRIPT.replacen("topic=rmq-smoke-test", &format!("topic=rmq-smoke-test-{}", cluster.release.name), 1)
+}
+
 /// Returns the Job's script, preceded by the variables that the toolbox's environment lacks.
 pub(super) fn toolbox_script(cluster: &Cluster) -> String {
     format!(
         "POD_UID=$(cat /proc/sys/kernel/random/uuid)\n\
-         CLASS_PATH=\"$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*\"\nCLUSTER_NAME={}\nTIMEOUT={}\n{SCRIPT}",
+         CLASS_PATH=\"$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*\"\nCLUSTER_NAME={}\nTIMEOUT={}\n{}",
         shell_quote(&cluster.cluster_name),
-        cluster.smoke_test.timeout
+        cluster.smoke_test.timeout,
+ script(cluster)
     )
 }
 
@@ -41,7 +50,7 @@ pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Ob
         .set("TIMEOUT", &test.timeout.to_string());
     let command = ["/bin/sh", "-c"].map(str::to_owned).to_vec();
     let env = java::with_tool_options(cluster, env);
-    let container = ContainerSettings { command, args: vec![SCRIPT.to_owned()], env, ..ContainerSettings::default() };
+    let container = ContainerSettings { command, args: vec![script(cluster)], env, ..ContainerSettings::default() };
     let extra_context = context! { deadline => deadline(cluster) };
     let name = naming::smoke_test(&cluster.release.name, content_hash);
     workload_object("smoke-test-job.yaml.j2", cluster, name, settings, container, extra_context)

@@ -1,14 +1,14 @@
-//! The store volumes of brokers and controllers.
+//! The store volumes of brokers, controllers and name servers.
 
 use minijinja::{Value, context};
 
-use super::metadata::Metadata;
+use super::metadata::{Metadata, string_map_yaml};
 use super::{Object, object};
-use crate::cluster::{Cluster, naming};
+use crate::cluster::{BrokerGroup, Cluster, naming};
 use crate::k8s::Quantity;
 use crate::render::Component;
-use crate::render::subtree::{mapping, sequence, subtree};
-use crate::values::PersistenceType;
+use crate::render::subtree::{mapping, sequence, subtree, text_or_null};
+use crate::values::{Persistence, PersistenceType, StringMap};
 use crate::yaml;
 
 /// The name of the store's `volumeClaimTemplates` entry and volume mount.
@@ -20,45 +20,82 @@ pub(super) fn no_store_context() -> Value {
     context! { claims => false, mounts => null(), volumes => null() }
 }
 
-/// Returns the template context for a store that is mounted at `mount_path`.
-pub(super) fn store_context(cluster: &Cluster, mount_path: &str, size: &Quantity) -> Value {
-    let persistence = &cluster.brokers.persistence;
-    let storage_class = match (persistence.r#type, persistence.storage_class.as_str()) {
-        // An empty class disables dynamic provisioning, so that the PVC binds to its local PV.
-        (PersistenceType::Local, _) => "".into(),
-        // Omitting the field selects the default storage class.
-        (_, "") => yaml::Value::Null,
-        (_, class) => class.into(),
-    };
-    context! {
-        claims => matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),
-        size => size.to_string(),
-        storage_class => subtree(storage_class),
-        mounts => subtree(sequence([mount(persistence.r#type, mount_path)])),
-        volumes => subtree(sequence(volume(cluster))),
+/// The volume of one StatefulSet.
+pub(super) struct Store<'a> {
+    pub(super) settings: Persistence,
+    mount_path: &'a str,
+}
+
+impl<'a> Store<'a> {
+    pub(super) fn of_brokers(cluster: &Cluster, group: &'a BrokerGroup) -> Self {
+        let claim = cluster.resolved().existing_claims.get(&group.index);
+        let existing_claim = claim.map(|claim| claim.value.clone()).unwrap_or_default();
+        Self { settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() }, mount_path: &group.store_path }
     }
-}
 
-/// Returns the store's volume mount. With `hostPath`, each Pod mounts its own subdirectory.
-pub(super) fn mount(persistence_type: PersistenceType, mount_path: &str) -> yaml::Value {
-    let sub_path = match persistence_type {
-        PersistenceType::HostPath => "$(POD_NAMESPACE)/$(POD_NAME)".into(),
-        _ => yaml::Value::Null,
-    };
-    mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", mount_path.into()), ("subPathExpr", sub_path)])
-}
-
-/// Returns the store's entry in the Pod's `volumes`, or `None` if `volumeClaimTemplates` provides the volume.
-fn volume(cluster: &Cluster) -> Option<yaml::Value> {
-    let persistence = &cluster.brokers.persistence;
-    let source = match persistence.r#type {
-        PersistenceType::Claim | PersistenceType::Local => return None,
-        PersistenceType::EmptyDir => ("emptyDir", mapping::<&str>([])),
-        PersistenceType::HostPath => {
-            ("hostPath", mapping([("path", persistence.path.as_str().into()), ("type", "Directory".into())]))
+    /// Returns the volume of another server. Without a `class` of its own, it has the brokers' class and access modes.
+    pub(super) fn beside_brokers(cluster: &Cluster, size: &Quantity, class: &str) -> Self {
+        let mut settings = Persistence {
+            size: size.clone(),
+            selector: StringMap::new(),
+            existing_claim: String::new(),
+            sub_path: String::new(),
+            ..cluster.brokers.persistence.value.clone()
+        };
+        if !class.is_empty() {
+            class.clone_into(&mut settings.storage_class);
+            settings.access_modes.clear();
         }
-    };
-    Some(mapping([("name", CLAIM_TEMPLATE_NAME.into()), source]))
+        Self { settings, mount_path: naming::STORE_DIR }
+    }
+
+    pub(super) fn context(&self) -> Value {
+        let Persistence { r#type, access_modes, selector, .. } = &self.settings;
+        let storage_class = match (r#type, self.settings.storage_class.as_str()) {
+            // An empty class disables dynamic provisioning, so that the PVC binds to a static PV.
+            (PersistenceType::Local, _) | (_, "-") => "".into(),
+            // Omitting the field selects the default storage class.
+            (_, class) => text_or_null(class),
+        };
+        let is_claim = *r#type == PersistenceType::Claim;
+        let default_modes = ["ReadWriteOnce".to_owned()];
+        let modes = if is_claim && !access_modes.is_empty() { access_modes.as_slice() } else { &default_modes };
+        let has_selector = is_claim && !selector.is_empty();
+        let volume = self.volume();
+        context! {
+            claims => volume.is_none(),
+            size => self.settings.size.to_string(),
+            access_modes => subtree(sequence(modes.iter().map(|mode| mode.as_str().into()))),
+            selector => subtree(if has_selector { mapping([("matchLabels", string_map_yaml(selector))]) } else { yaml::Value::Null }),
+            storage_class => subtree(storage_class),
+            mounts => subtree(sequence([self.mount()])),
+            volumes => subtree(sequence(volume)),
+        }
+    }
+
+    /// Returns the volume mount. With `hostPath`, each Pod mounts its own subdirectory.
+    pub(super) fn mount(&self) -> yaml::Value {
+        let sub_path = match self.settings.r#type {
+            PersistenceType::HostPath => ("subPathExpr", "$(POD_NAMESPACE)/$(POD_NAME)".into()),
+            PersistenceType::Claim => ("subPath", text_or_null(&self.settings.sub_path)),
+            PersistenceType::Local | PersistenceType::EmptyDir => ("subPath", yaml::Value::Null),
+        };
+        mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", self.mount_path.into()), sub_path])
+    }
+
+    /// Returns the entry in the Pod's `volumes`, or `None` if `volumeClaimTemplates` provides the volume.
+    fn volume(&self) -> Option<yaml::Value> {
+        let Persistence { r#type, existing_claim, path, .. } = &self.settings;
+        let source = match r#type {
+            PersistenceType::Claim if !existing_claim.is_empty() => {
+                ("persistentVolumeClaim", mapping([("claimName", existing_claim.as_str().into())]))
+            }
+            PersistenceType::Claim | PersistenceType::Local => return None,
+            PersistenceType::EmptyDir => ("emptyDir", mapping::<&str>([])),
+            PersistenceType::HostPath => ("hostPath", mapping([("path", path.as_str().into()), ("type", "Directory".into())])),
+        };
+        Some(mapping([("name", CLAIM_TEMPLATE_NAME.into()), source]))
+    }
 }
 
 /// A Pod name, and the index of the node that has its volume.

@@ -43,7 +43,7 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let brokers: Vec<String> = members.map(|member| format!("{}:{}", member.fqdn, member.port)).collect();
     let has_types = cluster.version.is_v5();
     let topic_argument = |topic: &Topic| {
-        let kind = if has_types { topic.r#type.as_str().to_ascii_uppercase() } else { "-".to_owned() };
+        let kind = if has_types { topic.type_name().to_ascii_uppercase() } else { "-".to_owned() };
         let line = format!("topic {} {} {kind} {}", topic.name, topic.queues, permission(topic.allow));
         // Omit the trailing fields that are empty or `-`.
         line.trim_end_matches([' ', '-']).to_owned()

@@ -15,6 +15,7 @@
 //!
 //! **Invariant:** a lookup searches the embedded text in place; nothing is parsed or built up front.
 
+mod dependency;
 mod entry;
 mod renames;
 mod table;
@@ -28,6 +29,7 @@ pub fn about(key: &str) -> Option<[&'static str; 2]> {
     Some([lines.next()?, lines.next()?])
 }
 
+pub(crate) use dependency::{Dependency, OWN_PACKAGE};
 pub use entry::{Choices, ConfigClass, DefaultValue, Key, KeyType, VersionRange};
 pub(crate) use renames::find_rename;
 pub use table::{Absence, ConfigFile, Table, TableMatch, for_version, versions_with};

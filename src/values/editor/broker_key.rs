@@ -1,9 +1,10 @@
-//! Looks up `broker.config` keys for the RocketMQ version in a values file.
+//! Looks up config keys for the RocketMQ version in a values file.
 
 use super::context::top_level_value;
 use crate::rocketmq::Version;
-use crate::rocketmq::keys::{self, DefaultValue, Key, KeyType, Table};
+use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
 use crate::values;
+use crate::values::derived_keys::{CONFIG_SECTIONS, section_key, source_field};
 use crate::yaml::Node;
 
 /// Returns the table of RocketMQ config keys for the `version` in a values file, or else for the default version.
@@ -18,9 +19,18 @@ pub(super) fn key_table_for_file(text: &str) -> Option<Table> {
     keys::for_version(default_version).table()
 }
 
-/// Returns true if the path is `broker.config`.
-pub(super) fn is_broker_config_path(path: &[String]) -> bool {
-    matches!(path, [broker, config] if broker == "broker" && config == "config")
+/// Returns the config file whose keys are at this path, such as `broker.config`.
+pub(super) fn config_file_at(path: &[String]) -> Option<ConfigFile> {
+    let [section, field] = path else { return None };
+    CONFIG_SECTIONS.into_iter().find(|(name, _)| name == section && field == "config").map(|(_, file)| file)
+}
+
+/// Returns the keys that the values may set in a config file.
+pub(super) fn settable_keys(table: Table, file: ConfigFile) -> impl Iterator<Item = Key> {
+    table.keys(file).filter(move |key| match file {
+        ConfigFile::Broker => !values::is_derived_key(key.name),
+        _ => section_key(table, file, key.name).is_some() && source_field(file, key.name).is_none(),
+    })
 }
 
 /// Returns the display name of a key's type.

@@ -9,7 +9,6 @@ use super::context::{CursorContext, cursor_context_at};
 use super::line::document_range_at;
 use crate::rocketmq::keys::{Key, Table};
 use crate::values::ROOT;
-use crate::values::is_derived_key;
 use crate::values::schema::{Field, Kind, find, iter_fields, nested_fields_at};
 
 /// A completion item.
@@ -62,9 +61,9 @@ pub fn complete(text: &str, offset: usize) -> Option<Completions> {
 /// Returns a completion for each key that is valid at the cursor and that the enclosing mapping does not have yet.
 fn complete_keys(text: &str, context: &CursorContext) -> Vec<Completion> {
     let is_absent = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
-    if broker_key::is_broker_config_path(&context.path) {
-        let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(Table::broker_keys);
-        let available = all_keys.filter(|key| is_absent(key.name) && !is_derived_key(key.name));
+    if let Some(file) = broker_key::config_file_at(&context.path) {
+        let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(|table| broker_key::settable_keys(table, file));
+        let available = all_keys.filter(|key| is_absent(key.name));
         return available.map(|key| config_key_completion(&key, context)).collect();
     }
     let fields = nested_fields_at(ROOT, &context.path).unwrap_or(&[]);
@@ -108,8 +107,8 @@ fn field_completion(field: &'static Field, context: &CursorContext, newline: &st
 }
 
 fn complete_values(text: &str, context: &CursorContext, key: &str) -> Vec<Completion> {
-    let choices: Vec<String> = if broker_key::is_broker_config_path(&context.path) {
-        let broker_key_info = broker_key::key_table_for_file(text).and_then(|table| table.broker_key(key));
+    let choices: Vec<String> = if let Some(file) = broker_key::config_file_at(&context.path) {
+        let broker_key_info = broker_key::key_table_for_file(text).and_then(|table| table.key(file, key));
         broker_key_info.iter().flat_map(broker_key::allowed_values).map(str::to_owned).collect()
     } else {
         let field = nested_fields_at(ROOT, &context.path).and_then(|fields| find(fields, key));

@@ -41,8 +41,8 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     let (path, key_range) = key_at(document, offset - document_start)?;
     let range = document_start + key_range.start..document_start + key_range.end;
     let (key, parent_path) = path.split_last()?;
-    if broker_key::is_broker_config_path(parent_path) {
-        return config_key_hover(document, key, range);
+    if let Some(file) = broker_key::config_file_at(parent_path) {
+        return config_key_hover(document, file, parent_path.first()?, key, range);
     }
     let field = find_path(ROOT, &path)?;
     Some(Hover {
@@ -56,19 +56,20 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     })
 }
 
-/// Returns the documentation of the broker.conf key `name`, or `None` if the file's RocketMQ version lacks that key.
-fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
+/// Returns the documentation of the config key `name`, or `None` if the file's RocketMQ version lacks that key.
+fn config_key_hover(text: &str, file: ConfigFile, section: &str, name: &str, range: Range<usize>) -> Option<Hover> {
     let table = broker_key::key_table_for_file(text)?;
-    let version_ranges = versions_with(ConfigFile::Broker, name);
+    let version_ranges = versions_with(file, name);
     let versions: Vec<String> = version_ranges.iter().map(VersionRange::to_string).collect();
     let versions_zh: Vec<String> = version_ranges.iter().map(format_range_zh).collect();
-    let key = table.broker_key(name)?;
+    let key = table.key(file, name)?;
+    let file_name = if file == ConfigFile::Proxy { "rmq-proxy.json".to_owned() } else { format!("{section}.conf") };
     Some(Hover {
         range,
-        path: format!("broker.config.{name}"),
+        path: format!("{section}.config.{name}"),
         title: name.to_owned(),
-        doc: format!("A broker.conf key that RocketMQ supports {}.", versions.join(" and ")),
-        doc_zh: format!("broker.conf 的键；RocketMQ 支持的版本：{}。", versions_zh.join("、")),
+        doc: format!("A {file_name} key that RocketMQ supports {}.", versions.join(" and ")),
+        doc_zh: format!("{file_name} 的键；RocketMQ 支持的版本：{}。", versions_zh.join("、")),
         r#type: broker_key::type_name(&key),
         default: broker_key::default_value(&key).map(str::to_owned),
     })

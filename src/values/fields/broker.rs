@@ -64,7 +64,7 @@ section! {
     "rollout" rollout: Rollout = Kind::Section(&[Rollout::FIELDS]),
         "How running brokers are restarted.",
         "如何重启运行中的 Broker。";
-    "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS]),
+    "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS, COORDINATOR_RESOURCES_FIELD]),
         "A sidecar in each broker Pod that speeds up failover and repairs replication. See docs/coordinator.md.",
         "每个 Broker Pod 中的边车容器，用于加快故障切换并修复复制故障：见 docs/zh/coordinator.md。";
 }
@@ -81,6 +81,9 @@ section! {
     "storePath" store_path: String = Kind::optional_text(&format::ABSOLUTE_PATH),
         "The mount path of the existing volume (`storePathRootDir`). If empty, the default store path is used.",
         "`storePathRootDir`，即已有卷的挂载位置。留空则用默认路径。";
+    "existingClaim" existing_claim: String = Kind::optional_text(&format::NAME),
+        "An existing PVC for the group's only broker.",
+        "该组唯一的 Broker 所用的已有 PVC。";
     "uid" uid: Option<i64> = Kind::Number { default: None, min: 1, max: 2_147_483_647 },
         "The UID that owns the existing files. Must not be root. Defaults to 3000.",
         "已有文件所属的用户 ID，不能是 root。不设则为 3000。";
@@ -123,9 +126,22 @@ section! {
         "The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even unconsumed ones. \
          Set `traffic` to calculate the size that you need.",
         "每个 Broker 的卷大小。使用率达到 85% 时，Broker 会删除最早的消息，包括未消费的。设置 `traffic` 可算出所需的大小。";
-    "storageClass" storage_class: String = Kind::optional_text(&format::NAME),
-        "The StorageClass of the PVCs. If empty, the default StorageClass is used.",
-        "卷使用的存储类。留空则用默认存储类。";
+    "storageClass" storage_class: String = Kind::optional_text(&format::STORAGE_CLASS),
+        "The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static volumes without \
+         a class. See docs/storage.md.",
+        "卷使用的存储类。留空则用默认存储类；`-` 表示使用没有存储类的静态卷。见 docs/zh/storage.md。";
+    "accessModes" access_modes: Vec<String> = Kind::Texts(&format::ACCESS_MODE),
+        "The access modes of the PVCs. Defaults to `ReadWriteOnce`. Brokers never share a volume, whatever its mode.",
+        "PVC 的访问模式，默认为 `ReadWriteOnce`。无论哪种模式，Broker 之间都不共用卷。";
+    "selector" selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
+        "Labels that a static PersistentVolume must have to be used for a broker.",
+        "静态 PersistentVolume 须带有这些标签，才会用于 Broker。";
+    "existingClaim" existing_claim: String = Kind::optional_text(&format::NAME),
+        "An existing PVC for the cluster's only broker. Set `size` to its capacity.",
+        "集群中唯一的 Broker 所用的已有 PVC。请把 `size` 设为它的容量。";
+    "subPath" sub_path: String = Kind::optional_text(&format::RELATIVE_PATH),
+        "The directory of the message store on each PVC, if the existing data is not in the volume's root.",
+        "消息存储在各 PVC 中的子目录，用于已有数据不在卷根目录的情况。";
     "path" path: String = Kind::text("/var/lib/rocketmq", &format::ABSOLUTE_PATH),
         "The base directory on the node for `local` and `hostPath` volumes. Each Pod gets its own subdirectory.",
         "`local` 和 `hostPath` 在节点上的目录；每个 Pod 在其下有独立的子目录。";
@@ -179,3 +195,14 @@ section! {
          controllers stop at once, or the controllers lose their data.",
         "是否由 coordinator 重启 epoch 不一致的 Broker。所有 Broker 和控制器同时停止，或控制器丢失数据后，会出现这种情况。";
 }
+
+/// The fields of `broker.coordinator.resources`. `Coordinator` is `Copy`, so `cluster::resolve` reads them separately.
+pub(crate) const COORDINATOR_RESOURCES: &[&[Field]] =
+    &[&[requests_field(&[("cpu", "20m"), ("memory", "64Mi")]), limits_field(&[("memory", "128Mi")])]];
+
+const COORDINATOR_RESOURCES_FIELD: &[Field] = &[Field::new(
+    "resources",
+    Kind::Section(COORDINATOR_RESOURCES),
+    "Resource requests and limits for the coordinator sidecar. A low CPU limit can delay a failover.",
+    "coordinator 边车容器的资源请求和限制。CPU 限制过低可能拖慢故障切换。",
+)];

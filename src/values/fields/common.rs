@@ -30,14 +30,10 @@ section! {
         #[doc(hidden)]
         #[serde(skip)]
         zones: Option<Fact<u32>>,
-        /// For brokers, this is the top-level `agent`. `cluster::resolve` sets it.
+        /// For brokers, these are settings of the whole cluster. `cluster::resolve` sets them.
         #[doc(hidden)]
         #[serde(skip)]
-        agent: Option<Fact<super::Agent>>,
-        /// For brokers, this is `broker.rollout.forward`. `cluster::resolve` sets it.
-        #[doc(hidden)]
-        #[serde(skip)]
-        forward: Option<Fact<bool>>,
+        resolved: Box<super::Resolved>,
         /// For name servers, this is `networkPolicy.clients`. `cluster::resolve` sets it.
         #[doc(hidden)]
         #[serde(skip)]

@@ -59,6 +59,11 @@ section! {
     "podSecurity" pod_security: PodSecurity = Kind::Section(&[PodSecurity::FIELDS]),
         "The user and group that the Pods run as.",
         "Pod 以什么用户运行。";
+    "initResources" init_resources: super::Resources =
+        Kind::Section(&[&[super::requests_field(&[]), super::limits_field(&[])]]),
+        "Resource requests and limits for all init containers that `rmq` adds. Each entry replaces their default. A \
+         ResourceQuota may require them: see docs/sizing.md.",
+        "`rmq` 添加的所有 init 容器的资源请求和限制，逐项覆盖默认值。ResourceQuota 可能要求设置它们：见 docs/zh/sizing.md。";
     "nodes" nodes: Vec<ClusterNode> = Kind::Rows(&[ClusterNode::FIELDS]),
         "An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i. Required for \
          local volumes, and for external clients that connect through nodes.",

@@ -20,8 +20,8 @@ macro_rules! section {
             $(+ $row:expr;)?
         )*
     ) => {
-        $(#[$attribute])+
         #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
+        $(#[$attribute])+
         pub struct $name {
             $(#[doc = $doc] #[serde(rename = $key)] pub $field: $type,)*
             $($(#[doc = "Settings that have no row of their own in this section."] $(#[$serde])* pub $shared: $shared_type,)+)?
@@ -46,12 +46,13 @@ mod network;
 mod operation;
 mod patches;
 mod proxy;
+mod resolved;
 mod tls;
 mod topics;
 
 pub use {
     acl::*, agent::*, broker::*, common::*, console::*, controller::*, general::*, namesrv::*, network::*,
-    operation::*, proxy::*, tls::*, topics::*,
+    operation::*, proxy::*, resolved::*, tls::*, topics::*,
 };
 
 /// The top-level fields, in the order in which the reference pages and `rmq init` list them.

@@ -6,7 +6,11 @@ use crate::values::{MessageType, TopicAccess};
 
 section! {
     /// A topic that an application needs.
-    Topic;
+    #[serde(try_from = "WrittenTopic", into = "WrittenTopic")]
+    Topic {
+        /// True for `type: mixed`, which the released `MessageType` cannot express. The type is then `Normal`.
+        is_mixed: bool
+    };
     "name" name: String = Kind::required_text(&format::TOPIC),
         "The name of the topic.",
         "主题名。";
@@ -14,15 +18,50 @@ section! {
         "The number of queues per broker group. The topic's total queue count limits how many consumers in a consumer \
          group can share the load.",
         "每个 Broker 组中的队列数。队列总数决定同一消费组最多有多少消费者分担消息。";
-    "type" r#type: MessageType = Kind::Choice { default: "normal", words: MessageType::NAMES },
-        "The message type that gRPC clients may send to the topic: `normal`, `fifo` (ordered), `delay` (scheduled) or \
-         `transaction`. Other clients are not restricted.",
-        "gRPC 客户端可以发送哪种消息：\
-         `normal`（普通）、`fifo`（顺序）、`delay`（定时/延时）或 `transaction`（事务）。其他客户端不受限制。";
+    "type" r#type: MessageType = Kind::Choice { default: "normal", words: TOPIC_TYPES },
+        "The message type that proxies accept for the topic: `normal`, `fifo` (ordered), `delay` (scheduled), \
+         `transaction`, or `mixed` for all of them. Clients that connect directly to brokers are not restricted.",
+        "Proxy 允许向该主题发送哪种消息：`normal`（普通）、`fifo`（顺序）、`delay`（定时/延时）、`transaction`（事务），\
+         或 `mixed`（全部）。直连 Broker 的客户端不受限制。";
     "allow" allow: TopicAccess = Kind::Choice { default: "", words: TopicAccess::NAMES },
         "The topic permission: produce (`pub`), consume (`sub`) or both (`pubSub`). If empty, a new topic allows \
          both, and an existing topic keeps its permission.",
         "客户端可以发送（`pub`）、接收（`sub`）或两者皆可（`pubSub`）。留空时，新主题两者皆可，已有主题保持原样。";
+}
+
+const TOPIC_TYPES: &[&str] = &["normal", "fifo", "delay", "transaction", Topic::MIXED];
+
+impl Topic {
+    pub(crate) const MIXED: &'static str = "mixed";
+
+    /// Returns `type` as the values write it.
+    pub(crate) fn type_name(&self) -> &'static str {
+        if self.is_mixed { Self::MIXED } else { self.r#type.as_str() }
+    }
+}
+
+#[derive(serde::Serialize, serde::Deserialize)]
+struct WrittenTopic {
+    name: String,
+    queues: u32,
+    r#type: String,
+    allow: TopicAccess,
+}
+
+impl TryFrom<WrittenTopic> for Topic {
+    type Error = &'static str;
+
+    fn try_from(WrittenTopic { name, queues, r#type, allow }: WrittenTopic) -> Result<Self, Self::Error> {
+        let is_mixed = r#type == Self::MIXED;
+        let known = if is_mixed { Some(MessageType::Normal) } else { MessageType::parse(&r#type) };
+        Ok(Self { name, queues, r#type: known.ok_or("type")?, allow, is_mixed })
+    }
+}
+
+impl From<Topic> for WrittenTopic {
+    fn from(topic: Topic) -> Self {
+        Self { r#type: topic.type_name().to_owned(), name: topic.name, queues: topic.queues, allow: topic.allow }
+    }
 }
 
 section! {

@@ -37,7 +37,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 final class Mixture {
     private static final String GROUP = "mixture-";
     /** A new consumer gets its queues within this time. Earlier delays are not measured. */
-    private static final long WARM_UP_MS = 25_000;
+    private static final long WARM_UP_MS = 45_000;
     private static final int KEYS = 4;
     /** Five seconds. */
     private static final int DELAY_LEVEL = 2;

@@ -24,7 +24,7 @@ broker:
   resources:
     requests:
       cpu: 10m
-      memory: 128Mi
+      memory: 256Mi
     limits:
       memory: 1Gi
   config:

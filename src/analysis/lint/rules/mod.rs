@@ -49,6 +49,7 @@ rules! {
     service_name_missing
     object_twice
     object_refused
+    quota_rejects_pod
     // 2xx: Name servers
     name_server_single
     join_unfit
@@ -94,6 +95,8 @@ rules! {
     probe_kills_recovery
     zone_count
     spread_without_selector
+    heap_above_request
+    unmet_dependency
     // 4xx: Replication and version requirements
     raft_group_size
     peers_mismatch
@@ -134,6 +137,7 @@ rules! {
     broker_address
     policy_blocks_port
     host_port_clash
+    proxy_ingress_unfit
     // 6xx: Storage
     storage_ephemeral
     host_path
@@ -144,6 +148,7 @@ rules! {
     timer_message_loss
     retention_exceeds_volume
     large_deletion_batch
+    volume_below_minimum
     // 7xx: Security
     console_without_login
     password_in_config

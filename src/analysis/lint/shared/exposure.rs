@@ -21,6 +21,8 @@ pub(crate) enum Entrance {
     HostNetwork,
     HostPort,
     ExternalIp,
+    Ingress,
+    Gateway,
 }
 
 /// A kind of server that does not, or may not, authenticate its clients.
@@ -50,6 +52,8 @@ impl OpenPort {
             Entrance::HostNetwork => msg!("the host network"),
             Entrance::HostPort => msg!("a host port"),
             Entrance::ExternalIp => msg!("an external IP address"),
+            Entrance::Ingress => msg!("an Ingress"),
+            Entrance::Gateway => msg!("a TCP gateway"),
         };
         match self.server {
             OpenServer::NameServer => {
@@ -86,7 +90,7 @@ pub(crate) fn in_values(cluster: &Cluster) -> Vec<OpenPort> {
         Exposure::LoadBalancer => (balancer, balancer),
     };
     let mut open = Vec::new();
-    if let Some(entrance) = to_name_servers {
+    if let Some(entrance) = to_name_servers.filter(|_| !cluster.shares_name_servers()) {
         open.push(OpenPort { entrance, server: OpenServer::NameServer, field: exposure.with(()) });
     }
     let has_acl = cluster.brokers.config_switch("authenticationEnabled").unwrap_or(cluster.enforces_acl())
@@ -97,12 +101,15 @@ pub(crate) fn in_values(cluster: &Cluster) -> Vec<OpenPort> {
     }
     if let Some(proxies) = cluster.proxies.as_ref().filter(|_| !cluster.enforces_acl()) {
         let entrance = match *proxies.service {
-            ServiceType::ClusterIp => None,
+            ServiceType::ClusterIp => proxies.entrance.as_ref().map(|_| Entrance::Gateway),
             ServiceType::NodePort => Some(Entrance::NodePort),
             ServiceType::LoadBalancer => balancer,
         };
         let field = proxies.service.with(());
         open.extend(entrance.map(|entrance| OpenPort { entrance, server: OpenServer::Proxy, field }));
+        if let Some(ingress) = &cluster.resolved().proxy_ingress {
+            open.push(OpenPort { entrance: Entrance::Ingress, server: OpenServer::Proxy, field: ingress.with(()) });
+        }
     }
     open
 }

@@ -70,7 +70,7 @@ pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSet
             .or_else(|| assess_replication_key(context, setting))
             .or_else(|| assess_client_key(context, setting)),
         Role::Proxy => assess_proxy_key(setting),
-        _ => None,
+        _ => assess_coordination_key(setting),
     };
     role_verdict
         .or_else(|| assess_network_key(context, role, setting))
@@ -266,6 +266,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             Severity::Clients,
             msg!("Consumers can no longer use consumer groups that do not exist yet"),
         ),
+        "enableMixedMessageType" => Verdict::Harmless("it only applies to topics that are created later"),
         "enablePropertyFilter" => setting
             .harmful_if_disabled(Severity::Clients, msg!("Consumers that filter by SQL expressions are rejected")),
         "traceTopicEnable" => {
@@ -314,13 +315,42 @@ fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
     }
 }
 
-/// Assesses the keys that determine a proxy's message size limit and advertised address; `None` for other keys.
+/// Assesses the keys that determine a proxy's limits and advertised address; `None` for other keys.
 fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "maxMessageSize" => assess_max_message_size(setting),
+        "maxDelayTimeMills" if setting.new_value() == Some("0") => Verdict::Harmless("it removes a limit"),
+        "maxDelayTimeMills" => setting.harmful_if_lowered(Severity::Clients, |_, new| {
+            msg!("Timer messages with a delay above {} seconds are rejected", new / 1000)
+        }),
+        "maxUserPropertySize" | "userPropertyMaxNum" | "maxMessageGroupSize" | "maxInvisibleTimeMills" | "maxTransactionRecoverySecond" | "grpcMaxInboundMessageSize" => {
+            setting.harmful_if_lowered(Severity::Clients, |_, _| msg!("Proxies reject requests that they accepted before"))
+        }
+        "enableTopicMessageTypeCheck" | "enableMessageBodyEmptyCheck" if setting.is_enabled() => {
+            harmful(Severity::Clients, msg!("Proxies reject requests that they accepted before"))
+        }
+        "enableTopicMessageTypeCheck" | "enableMessageBodyEmptyCheck" => Verdict::Harmless("it removes a limit"),
         "remotingAccessAddr" => harmful(
             Severity::Clients,
             msg!("Proxies advertise a different address, which remoting clients must be able to reach"),
+        ),
+        _ => return None,
+    })
+}
+
+/// Assesses the keys of name servers and controllers; `None` for other keys.
+fn assess_coordination_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        "kvConfigPath" => harmful(Severity::Clients, msg!("The name servers' KV config is not moved: write its entries again")),
+        "enableElectUncleanMaster" if setting.is_enabled() => harmful(
+            Severity::Loss,
+            msg!("An out-of-sync replica can become master, which loses acknowledged messages"),
+        ),
+        "enableElectUncleanMaster" => Verdict::Harmless("it protects the data"),
+        "electMasterMaxRetryCount" => harmless_if(setting.is_increased(), "a higher value is less restrictive"),
+        "enableTopicList" | "enableAllTopicList" => setting.harmful_if_disabled(
+            Severity::Clients,
+            msg!("Tools can no longer list topics, and the topics Job may fail"),
         ),
         _ => return None,
     })

@@ -50,6 +50,7 @@ fn assess_field(
         ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => {
             super::assess_auxiliary_change()
         }
+        ("Ingress", ["spec", ..]) if pair.new.component_label() == Some("proxy") => lifecycle::proxy_ingress_verdict(),
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
         ("NetworkPolicy", ["spec", ..]) => {

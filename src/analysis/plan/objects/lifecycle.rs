@@ -27,7 +27,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
         _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
-        "Ingress" if new.is_auxiliary() => service::newly_exposed_verdict(),
+        "Ingress" if new.is_auxiliary() || new.component_label() == Some("proxy") => service::newly_exposed_verdict(),
         _ if new.is_auxiliary() => Verdict::Harmless("this component handles no messages"),
         "Job" if new.component_label() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
@@ -87,6 +87,8 @@ pub(super) fn assess_removed(
     // `None` means that the removal has no effect of its own, so the object is only listed as orphaned.
     let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
         None
+    } else if old.kind() == "Ingress" && old.component_label() == Some("proxy") {
+        Some(proxy_ingress_verdict())
     } else if old.workload().is_some() {
         scaling::assess_removed(comparison, old)
     } else if is_kept_by_helm && matches!(old.kind(), "Namespace" | "PersistentVolumeClaim") {
@@ -102,6 +104,10 @@ pub(super) fn assess_removed(
          `kubectl apply` does not"
     );
     collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
+}
+
+pub(super) fn proxy_ingress_verdict() -> Verdict {
+    Effect::new(Severity::Clients, msg!("External gRPC clients may need another address or certificate")).into()
 }
 
 /// Assesses the deletion of a removed object by pruning; `None` if the new manifests do not need the object.

@@ -3,7 +3,7 @@
 use super::hosts::{self, Hosts, LayoutError};
 use super::splice::{self, GENERATED_HOSTS_END, GENERATED_HOSTS_START};
 use super::verify::ExpectedChange;
-use super::{Insertion, MergeContext, Strategy, display_name, into_block, lowercase_fqdn, shadow};
+use super::{Insertion, MergeContext, Strategy, display_name, into_block, lowercase_fqdn};
 use crate::clients::coredns::corefile::{Directive, ImportPlace, Zone};
 use crate::clients::coredns::snippet;
 use crate::diagnostic::source::Span;
@@ -19,7 +19,6 @@ pub(super) fn plan_insertion<'a>(
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
     let lines = snippet(context.access, Strategy::Hosts, context.port())?.entries;
-    diagnostics.extend(shadow::shadowing_warnings(context.target.block, context.source_map, context.records));
     let expected = ExpectedChange::Hosts(context.target.index, context.records);
     let mut hosts_directives = context.target.block.directives_of("hosts");
     match (hosts_directives.next(), hosts_directives.next()) {

@@ -11,7 +11,8 @@ mod into_hosts;
 mod manifest;
 mod not_found;
 mod owner;
-mod shadow;
+mod query;
+mod resolution;
 mod source_map;
 mod splice;
 mod target;
@@ -144,7 +145,12 @@ fn try_merge(
     if let Some(marker) = splice::enclosing_block_marker(&base_text, insertion.offset) {
         return Err(other_cluster_error(&context, marker));
     }
-    insertion.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
+    let merged = insertion.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))?;
+    // The other actions add a server block, which no other block's directive affects.
+    if matches!(action, MergeAction::Put(Strategy::Hosts | Strategy::Rewrite)) && !diagnostics.has_errors() {
+        diagnostics.extend(resolution::check(&context, &merged));
+    }
+    Ok(merged)
 }
 
 /// The inputs of a merge. `corefile` and `text` exclude the managed block: the lines from an earlier merge.

@@ -19,6 +19,21 @@ pub const NAME: Format = Format {
     check: |text| require(is_dns_name(text)),
 };
 
+/// The name of a StorageClass, or `-` for none.
+pub(crate) const STORAGE_CLASS: Format = Format {
+    pattern: Some("^(-|[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?)$"),
+    check: |text| require(text == "-" || is_dns_name(text)),
+    ..NAME
+};
+
+/// An access mode of a PVC that allows writing.
+pub(crate) const ACCESS_MODE: Format = Format {
+    expected: "a writable access mode",
+    help: "use `ReadWriteOnce`, `ReadWriteOncePod` or `ReadWriteMany`",
+    pattern: Some("^ReadWrite(Once|OncePod|Many)$"),
+    check: |text| require(matches!(text, "ReadWriteOnce" | "ReadWriteOncePod" | "ReadWriteMany")),
+};
+
 /// The name of a namespace, or `*`.
 pub(crate) const NAMESPACE_OR_ALL: Format = Format {
     expected: "a namespace name or `*`",

@@ -15,9 +15,9 @@ pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
 pub use kubernetes::{
     ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT, USER_LABEL_KEY,
 };
-pub(crate) use kubernetes::{MESSAGE_SIZE, NAMESPACE_OR_ALL};
+pub(crate) use kubernetes::{ACCESS_MODE, MESSAGE_SIZE, NAMESPACE_OR_ALL, STORAGE_CLASS};
 pub use patch::{KIND, PATCH_OPERATION, POINTER};
-pub(crate) use rocketmq::contains_second_option;
+pub(crate) use rocketmq::{RELATIVE_PATH, contains_second_option};
 pub use rocketmq::{
     ABSOLUTE_PATH, BROKER_NAME, CONFIG_KEY, CONFIG_VALUE, CONSUMER_GROUP, DURATION, GROUP_INDEX, INTERVAL, JVM_OPTION,
     PEER, PORT_RANGE, RESOURCE, TOPIC, USER_NAME, VERSION, seconds,

@@ -76,6 +76,14 @@ pub const ABSOLUTE_PATH: Format = Format {
     check: |text| require(is_absolute_path(text)),
 };
 
+/// A directory inside a volume.
+pub(crate) const RELATIVE_PATH: Format = Format {
+    expected: "a relative path",
+    help: "use a path without a leading `/`, `..` or `:`, such as `broker/store`",
+    pattern: Some("^[^/]"),
+    check: |text| require(!text.starts_with('/') && is_absolute_path(&format!("/{text}"))),
+};
+
 /// A key in a properties file.
 pub const CONFIG_KEY: Format = Format {
     expected: "a config key",

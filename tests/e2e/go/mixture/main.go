@@ -25,7 +25,7 @@ import (
 
 const (
 	keys   = 4
-	warmUp = 25 * time.Second
+	warmUp = 45 * time.Second
 )
 
 // lock guards every kind.

@@ -2,7 +2,10 @@ package dev.rmq.forward;
 
 import dev.rmq.agent.ha.Relay;
 
+import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.longpolling.ManyPullRequest;
+import org.apache.rocketmq.broker.longpolling.PullRequest;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.remoting.RemotingServer;
@@ -13,12 +16,14 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
-/** Installs {@code broker.rollout.forward} in a broker, through RocketMQ's public methods. */
+/** Installs {@code broker.rollout.forward} in a broker. */
 public final class Forwarding implements LocalBroker {
     private final BrokerController broker;
     private final MessageStore store;
     private final MessageStoreConfig config;
+    private final Map<?, ?> longPolls;
 
     /** The last epoch in which this broker accepted sends, or gave up waiting for replicas. */
     private volatile long settledEpoch = -1;
@@ -26,14 +31,18 @@ public final class Forwarding implements LocalBroker {
     private long waitingEpoch = -1;
     private long waitingSince;
 
-    private Forwarding(BrokerController broker) {
+    private Forwarding(BrokerController broker) throws IllegalAccessException {
+        longPolls =
+                (Map<?, ?>)
+                        FieldUtils.readField(
+                                broker.getPullRequestHoldService(), "pullRequestTable", true);
         this.broker = broker;
         store = broker.getMessageStore();
         config = broker.getMessageStoreConfig();
     }
 
     /** Calls each method once before it changes anything, so that linkage errors surface here. */
-    public static void install(BrokerController broker) {
+    public static void install(BrokerController broker) throws IllegalAccessException {
         Forwarding local = new Forwarding(broker);
         local.isAwaitingReplicas();
         local.lacksReplicas();
@@ -85,8 +94,19 @@ public final class Forwarding implements LocalBroker {
         }
     }
 
+    /** RocketMQ's {@code notifyMasterOnline} does the same, but logs each request's signature. */
     @Override
     public void endLongPolls() {
-        broker.getPullRequestHoldService().notifyMasterOnline();
+        for (Object queue : longPolls.values()) {
+            List<PullRequest> polls = ((ManyPullRequest) queue).cloneListAndClear();
+            if (polls == null) {
+                continue;
+            }
+            for (PullRequest poll : polls) {
+                broker.getPullMessageProcessor()
+                        .executeRequestWhenWakeup(
+                                poll.getClientChannel(), poll.getRequestCommand());
+            }
+        }
     }
 }

@@ -31,7 +31,7 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
                 Forwarding.install(broker);
                 System.out.println("rmq-agent: forwarding is enabled");
             }
-        } catch (LinkageError | RuntimeException e) {
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             System.out.println("rmq-agent: starting without forwarding: " + e);
         }
     }

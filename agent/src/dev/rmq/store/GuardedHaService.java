@@ -1,5 +1,6 @@
 package dev.rmq.store;
 
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.CommitLog.GroupCommitRequest;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -21,16 +22,25 @@ import java.util.function.Consumer;
  */
 final class GuardedHaService extends AutoSwitchHAService {
     private final Electable electable = new Electable();
+    private final BrokerController broker;
     private final DefaultMessageStore store;
     private final MessageStoreConfig config;
 
     /** A fence raises the setting at run time, but must not fail the sends that already wait. */
     private final int unfencedMinimum;
 
-    GuardedHaService(DefaultMessageStore store) {
+    GuardedHaService(BrokerController broker, DefaultMessageStore store) {
+        this.broker = broker;
         this.store = store;
         config = store.getMessageStoreConfig();
         unfencedMinimum = config.getMinInSyncReplicas();
+    }
+
+    @Override
+    public void start() throws Exception {
+        // A demotion waits for a last transaction check, unless its thread is a daemon.
+        broker.getTransactionalMessageCheckService().setDaemon(true);
+        super.start();
     }
 
     @Override

@@ -32,7 +32,7 @@ final class ReplicationGuard {
         Field ofStore = field(DefaultMessageStore.class, "haService");
         Field ofReplicas = field(ReplicasManager.class, "haService");
         Field ofLog = field(CommitLog.class, "flushManager");
-        GuardedHaService service = new GuardedHaService(store);
+        GuardedHaService service = new GuardedHaService(broker, store);
         Object flush = failAfterDemotion(log.getFlushManager(), service);
         RouteKeeper routes = new RouteKeeper(broker, service);
 

@@ -1,15 +1,14 @@
 package dev.rmq.store;
 
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.store.PutMessageResult;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /**
  * Ends the transaction check of a demoted master. The new master repeats the check.
  *
- * <p>The check retries a failed write for a minute, and the demotion waits for it. Only an
- * exception ends that loop.
+ * <p>The check retries a failed write for a minute, without a pause. Its loop catches every
+ * exception, so only an error ends it. The check then logs that error and returns.
  */
 final class TransactionCheckStop implements PutMessageHook {
     private final GuardedHaService service;
@@ -26,8 +25,9 @@ final class TransactionCheckStop implements PutMessageHook {
     @Override
     public PutMessageResult executeBeforePutMessage(MessageExt message) {
         if (!service.isMaster()
-                && TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC.equals(message.getTopic())) {
-            throw new IllegalStateException("this broker is no longer the master");
+                && Thread.currentThread().getName().equals("TransactionalMessageCheckService")) {
+            throw new Error(
+                    "the transaction check ends, because this broker is no longer the master");
         }
         return null;
     }

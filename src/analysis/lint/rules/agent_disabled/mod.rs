@@ -42,7 +42,7 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
         risks.push(msg!("a failover can lose acknowledged messages and retries"));
         risks.push(msg!("restarts and node failures pause producers for longer"));
     }
-    if cluster.has_master_and_replicas() {
+    if cluster.has_master_and_replicas() && cluster.version.is_v5() {
         if cluster.version.replicas_miss_consumer_offsets() {
             risks.push(msg!("replicas get no consumer offsets, so consumers can receive all messages again"));
         }

@@ -7,10 +7,11 @@
 //! - apache/rocketmq#9854, old files that are never deleted.
 
 use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::config_keys::redacted_key;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Message, msg};
 use crate::values::Mode;
-use crate::values::derived_keys::{DERIVED_KEYS, MODE_SPECIFIC_KEYS};
+use crate::values::derived_keys::{CONFIG_SECTIONS, DERIVED_KEYS, MODE_SPECIFIC_KEYS, source_field};
 
 pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
@@ -26,6 +27,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
         let Some((message, help)) = derived_key_problem(&entry.key, *cluster.mode) else { continue };
         diagnostics.push(entry.key.error(CODE, message).help(help));
+    }
+    for (_, file) in CONFIG_SECTIONS {
+        for entry in cluster.config_entries(file) {
+            let Some(field) = source_field(file, &entry.key) else { continue };
+            let key = redacted_key(&entry.key, &entry.value);
+            let message = msg!("`{}` cannot be set directly: `rmq` derives it from other values", key);
+            diagnostics.push(entry.key.error(CODE, message).help(msg!("remove it: `rmq` derives it from `{}`", field)));
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::harmful_setting::{V5, version_may_be_at_least};
 use crate::analysis::lint::shared::memory::{MIB, expected_usage, format_mebibytes, memory_limit, minimum_usage};
 use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
-use crate::cluster::Role;
+use crate::cluster::{Cluster, Metrics, Role};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::model::{Container, Model};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, msg};
@@ -18,7 +18,7 @@ pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Model(check_model)),
+    model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
     suppresses: &[],
 };
@@ -59,6 +59,22 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     "raise the container's memory limit, or lower `-Xmx`",
                 )),
         );
+    }
+}
+
+/// Reports a limit that is too low for the JVM in the coordinator sidecar or in an init container.
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let runs_mqadmin = matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
+    let runs_join = cluster.has_agent() && !cluster.name_servers.joined.is_empty();
+    let resolved = cluster.resolved();
+    for (has_jvm, [_, limits], required) in [
+        (cluster.has_coordinator(), &resolved.coordinator_resources, 96 * MIB),
+        (runs_mqadmin || runs_join, &resolved.init_resources, if runs_mqadmin { 256 * MIB } else { 96 * MIB }),
+    ] {
+        if let Some(limit) = limits.get("memory").filter(|limit| has_jvm && limit.units() < required) {
+            let help = msg!("set `{}: {}` or more", limit.field, format_mebibytes(required));
+            diagnostics.push(limit.warning(CODE, "the JVM may need more memory than its container's limit").help(help));
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! A broker.conf key that has no effect in DLedger mode, or with `SYNC_FLUSH`.
+//! A broker.conf key that has no effect in DLedger mode, with `SYNC_FLUSH`, or through a proxy.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `broker/.../broker/BrokerStartup.java`, line 176: `haListenPort` is overwritten.
@@ -6,6 +6,7 @@
 //! - openmessaging/dledger 0.2.3, `DLedgerConfig.java`, line 73: flush interval 10 ms.
 
 use super::{Check, ModelCheck, Rule};
+use crate::cluster::Cluster;
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics, Severity, msg};
@@ -15,7 +16,7 @@ pub(crate) const CODE: Code = Code { number: 305, name: "ineffective-broker-key"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Model(check_model)),
+    model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[Check::Setting(&FLUSH_TYPE_WITH_DLEDGER), Check::Setting(&INTERVAL_WITH_SYNC_FLUSH)],
     suppresses: &[],
 };
@@ -61,5 +62,27 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 .note(*reason)
                 .help("remove the key to avoid confusion"),
         );
+    }
+}
+
+/// The keys that do not apply to the gRPC clients of a proxy, each with the reason.
+const KEYS_IGNORED_BY_PROXIES: [(&str, Severity, &str); 5] = [
+    ("autoCreateTopicEnable", Severity::Warning, "gRPC clients need a route before they send, so declare their topics in `topics`"),
+    ("messageDelayLevel", Severity::Info, "gRPC clients set a delivery time, and their retries follow the consumer group's policy"),
+    ("slaveReadEnable", Severity::Info, "gRPC consumers use POP requests, which proxies send to the master"),
+    ("longPollingEnable", Severity::Info, "gRPC consumers use POP requests, which proxies send to the master"),
+    ("traceTopicEnable", Severity::Info, "gRPC clients do not write to the trace topic"),
+];
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    if cluster.proxies.is_none() {
+        return;
+    }
+    for (key, severity, reason) in KEYS_IGNORED_BY_PROXIES {
+        let neutral = if key == "longPollingEnable" { "true" } else { "false" };
+        if let Some(entry) = cluster.brokers.config_entry(key).filter(|entry| *entry.value != neutral) {
+            let finding = entry.key.finding(severity, CODE, msg!("`{}` has no effect on gRPC clients", key));
+            diagnostics.push(finding.note(reason).help("remove the key, unless remoting clients need it"));
+        }
     }
 }

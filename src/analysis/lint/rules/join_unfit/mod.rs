@@ -60,7 +60,7 @@ fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     };
     let is_external = |external: &ExternalEndpoint| external.port.to_string() == port && external.host() == host;
     let endpoints = Access::from(cluster).endpoints;
-    let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer);
+    let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer && !endpoint.is_shared());
     endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
 }
 
@@ -70,6 +70,10 @@ fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
         return None;
     }
     let first = cluster.name_servers.joined.first()?;
+    if cluster.shares_name_servers() {
+        let info = first.info(CODE, "the shared name servers must accept TLS");
+        return Some(info.help("enable TLS on them, or set `tls.mode: offered`"));
+    }
     let finding = first
         .warning(CODE, "the other cluster's clients and name servers must also use TLS")
         .note("brokers use TLS with every name server, and reject plaintext connections")
@@ -80,7 +84,7 @@ fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
 /// Reports that external clients of the joined cluster cannot reach the new brokers, unless those are exposed.
 fn check_reachability(cluster: &Cluster) -> Option<Diagnostic> {
     let is_internal = *cluster.external.exposure == Exposure::Inside;
-    if !is_internal {
+    if !is_internal || cluster.shares_name_servers() {
         return None;
     }
     let first = cluster.name_servers.joined.first()?;

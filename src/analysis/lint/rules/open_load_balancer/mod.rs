@@ -25,6 +25,9 @@ fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 }
 
 fn finding(port: &OpenPort, ranges_field: &str) -> Option<Diagnostic> {
+    if port.entrance == Entrance::Ingress {
+ return Some(port.field.warning(CODE, port.message()).help(msg!("set `{}`", "acl.enabled: true")));
+ }
     if port.entrance != Entrance::PublicLoadBalancer {
         return None;
     }

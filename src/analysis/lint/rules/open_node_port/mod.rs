@@ -23,7 +23,7 @@ fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 }
 
 fn finding(port: &OpenPort) -> Option<Diagnostic> {
-    if port.entrance == Entrance::PublicLoadBalancer {
+    if matches!(port.entrance, Entrance::PublicLoadBalancer | Entrance::Ingress) {
         return None;
     }
     let help = if port.server == OpenServer::NameServer {

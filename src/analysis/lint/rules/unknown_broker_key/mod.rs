@@ -3,6 +3,8 @@
 //! Sources:
 //! - RocketMQ 4.9.3, `common/.../MixAll.java`, lines 317-355: a key takes effect only if a setter of that name exists.
 
+mod sections;
+
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, ModelCheck, Rule, ServerConfig, broker_value_type};
@@ -19,7 +21,7 @@ pub(crate) const CODE: Code = Code { number: 302, name: "unknown-broker-key" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Model(check_model)),
+    model_check: Some(ModelCheck::Both(check_model, sections::check_values)),
     manifest_checks: &[Check::Line(check_line), Check::Global(check_unread_files)],
     suppresses: &[],
 };
@@ -76,6 +78,9 @@ fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &C
 /// version that added or removed the key.
 fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let finding = base_finding(Severity::Error, keys, version, entry).note("RocketMQ silently ignores unknown keys");
+    if let Some(help) = sections::other_section_help(keys.table, ConfigFile::Broker, &entry.key) {
+        return finding.help(help);
+    }
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
             msg!("`{}` {}: remove it, or change `version`", entry.key.value, describe_key_absence(absence))

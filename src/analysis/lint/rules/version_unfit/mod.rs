@@ -9,15 +9,15 @@
 use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::data_loss_severity;
 use crate::cluster::model::{Brokers, Model, ModelSource};
-use crate::cluster::{Advertised, Fact};
+use crate::cluster::{Advertised, Cluster, Fact};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::rocketmq::Version;
-use crate::values::Mode;
+use crate::values::{Acknowledge, Mode};
 
 pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Both(check_model, check_values)), manifest_checks: &[], suppresses: &[] };
 
 /// Reports at most one version problem for each broker workload in controller or replicated mode.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
@@ -30,6 +30,19 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         if let Some(finding) = finding {
             diagnostics.push(finding);
         }
+    }
+}
+
+/// RocketMQ 4 cannot reject a message for lack of a replica.
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let is_synchronous = *cluster.mode == Mode::Replicated && *cluster.brokers.acknowledge == Acknowledge::TwoCopies;
+    if is_synchronous && !cluster.version.is_v5() {
+        diagnostics.push(
+            cluster.version
+                .warning(CODE, "on RocketMQ 4, a send that is not replicated returns a status instead of an error")
+                .note("the master keeps the only copy, and returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT")
+                .help("make producers accept only SEND_OK, and then ignore this warning; or set `mode: dledger`"),
+        );
     }
 }
 
@@ -56,8 +69,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
     let (is_values, version_number) = (input_kind == ModelSource::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a replicated broker group".to_owned() };
     if !version_number.is_v5() {
-        // Third-party manifests may use the master-slave replication of 4.9, which is valid.
-        return is_values.then(|| {
+        return (is_values && mode == Mode::Controller).then(|| {
             version
                 .error(CODE, msg!("{} requires RocketMQ 5, but the version is {}", subject, version_number))
                 .note("on 4.9, only `mode: dledger` provides automatic failover")

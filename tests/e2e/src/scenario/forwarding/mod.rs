@@ -133,6 +133,8 @@ fn roll_secured_cluster(harness: &mut Harness, measured: &mut Measurements) -> R
 }
 
 fn restart_and_drain(release: &Release, applications: Applications<'_>, measured: &mut Measurements) -> Result<()> {
+    // Replicas learn the final subscription of a new consumer only from its next heartbeat.
+    sleep(Duration::from_secs(35));
     for _ in 0..ROUNDS {
         let begin = Instant::now();
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;

@@ -161,6 +161,10 @@ public final class Collector {
                 .forEach(
                         (name, group) -> {
                             String cluster = Fields.required(group.get("cluster")).text("");
+                            if (settings.isOtherCluster(cluster)
+                                    && !settings.expectedGroups.containsKey(name)) {
+                                return;
+                            }
                             Json addresses = Fields.required(group.get("brokerAddrs"));
                             addresses
                                     .members()

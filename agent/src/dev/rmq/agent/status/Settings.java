@@ -50,6 +50,12 @@ final class Settings {
         hasValidGroups = readExpectedGroups();
     }
 
+    /** Returns true for a cluster that only shares the name servers with the toolbox's cluster. */
+    boolean isOtherCluster(String cluster) {
+        String own = variable("RMQ_OWN_CLUSTER");
+        return !own.isEmpty() && variable("RMQ_NAMESRV").isEmpty() && !own.equals(cluster);
+    }
+
     private boolean readExpectedGroups() {
         String list = variable("RMQ_BROKER_GROUPS");
         // The toolbox's list does not describe the cluster behind other name servers.

@@ -27,7 +27,19 @@ final class Registry {
 
     private final Set<String> masters = new HashSet<>();
 
+    private final String cluster;
+
+    /**
+     * Lists only this cluster's brokers, if RMQ_OWN_CLUSTER is set. Others may share the name
+     * servers.
+     */
     Registry(Context context, List<String> nameServers) {
+        this(context, nameServers, context.variable("RMQ_OWN_CLUSTER"));
+    }
+
+    /** Lists the brokers of one cluster, or all brokers if {@code cluster} is empty. */
+    Registry(Context context, List<String> nameServers, String cluster) {
+        this.cluster = cluster;
         for (String server : nameServers) {
             try {
                 Json body =
@@ -43,6 +55,10 @@ final class Registry {
 
     private void add(String server, Json table) {
         for (Map.Entry<String, Json> group : table.members().entrySet()) {
+            if (!cluster.isEmpty()
+                    && !cluster.equals(group.getValue().get("cluster").text(cluster))) {
+                continue;
+            }
             Set<String> addresses = addresses(group.getKey());
             Json brokers = Context.required(server, group.getValue().get("brokerAddrs"));
             for (Json address : brokers.members().values()) {

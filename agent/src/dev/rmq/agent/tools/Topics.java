@@ -15,7 +15,7 @@ import java.util.Set;
  * The Job that creates topics and consumer groups, and exits when every server has them.
  *
  * <p>Each argument is {@code topic NAME QUEUES [TYPE|-] [PERMISSION]} or {@code group NAME
- * [ordered]}. The Job never removes queues or changes a message type. BROKERS and NAMESRV_ADDR list
+ * [ordered]}. The Job never removes queues or narrows a message type. BROKERS and NAMESRV_ADDR list
  * addresses that start with the Pod's name.
  */
 final class Topics {
@@ -223,9 +223,11 @@ final class Topics {
                             + (config.isPresent() ? " (was " + currentQueues + ")" : ""));
         }
         // An existing topic without a type already accepts normal messages.
-        if (currentType.isEmpty()
-                && !type.isEmpty()
-                && !(config.isPresent() && type.equals("NORMAL"))) {
+        boolean isWidened = type.equals("MIXED") && !currentType.equals(type);
+        if (isWidened
+                || currentType.isEmpty()
+                        && !type.isEmpty()
+                        && !(config.isPresent() && type.equals("NORMAL"))) {
             update.with("attributes", "+message.type=" + type);
             differences.add("type: " + type);
         }
@@ -248,7 +250,7 @@ final class Topics {
                             + queues
                             + ": removing queues would strand their messages");
         }
-        if (!currentType.isEmpty() && !type.isEmpty() && !currentType.equals(type)) {
+        if (!isWidened && !currentType.isEmpty() && !type.isEmpty() && !currentType.equals(type)) {
             warn(
                     name,
                     "type "

@@ -1,0 +1,3 @@
+namesrv:
+  jvm:
+    heap: 4Gi  # RMQ341

@@ -1,0 +1,5 @@
+namesrv:
+  jvm:
+    heap: 4Gi
+  resources:
+    requests: {memory: 5Gi}

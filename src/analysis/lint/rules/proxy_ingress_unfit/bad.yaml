@@ -1,0 +1,5 @@
+acl: {enabled: true, adminSecret: rocketmq-admin}
+proxy:
+  enabled: true
+  ingress:
+    host: mq.example.com  # RMQ522

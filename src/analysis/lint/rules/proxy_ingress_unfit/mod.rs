@@ -1,0 +1,29 @@
+//! An Ingress that may spread the calls of one gRPC client over several proxies.
+//!
+//! Sources:
+//! - RocketMQ 5.5.0, `proxy/.../GrpcClientSettingsManager.java`: only one proxy has a client's settings.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics};
+
+pub(crate) const CODE: Code = Code { number: 522, name: "proxy-ingress-unfit" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Values(check_values, "the Ingress controller's settings are not in a chart")),
+    manifest_checks: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let Some(ingress) = &cluster.resolved().proxy_ingress else { return };
+    if !ingress.class_name.contains("nginx") {
+        diagnostics.push(
+            ingress
+                .warning(CODE, "`rmq` configures gRPC only for ingress-nginx, and this Ingress may have another controller")
+                .note("the controller must use HTTP/2, and send all calls with the same `x-mq-client-id` to one proxy")
+                .help("set `proxy.ingress.className: nginx`, configure your controller, or use a TCP gateway with `proxy.address`"),
+        );
+    }
+}

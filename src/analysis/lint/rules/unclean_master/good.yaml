@@ -1,0 +1,3 @@
+controller:
+  config:
+    enableElectUncleanMaster: false

@@ -1,0 +1,3 @@
+broker:
+  config:
+    enableLmq: true  # RMQ342

@@ -1,0 +1,2 @@
+mode: replicated
+version: 4.9.7  # RMQ405

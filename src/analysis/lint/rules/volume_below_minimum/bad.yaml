@@ -1,0 +1,3 @@
+broker:
+  persistence:
+    storageClass: alicloud-disk-efficiency  # RMQ610

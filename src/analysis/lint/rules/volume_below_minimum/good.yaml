@@ -1,0 +1,5 @@
+broker:
+  persistence:
+    storageClass: alicloud-disk-efficiency
+controller:
+  size: 20Gi
