@@ -20,3 +20,7 @@ external:
 proxy:
   enabled: true
   service: LoadBalancer
+
+# Some clouds provision no disk below 20Gi. A running cluster must keep its size, which is 1Gi by default.
+controller:
+  size: 20Gi

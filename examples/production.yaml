@@ -51,3 +51,7 @@ metrics:
   alerts:
     enabled: true
     labels: {release: kube-prometheus-stack}
+
+# Some clouds provision no disk below 20Gi. A running cluster must keep its size, which is 1Gi by default.
+controller:
+  size: 20Gi

@@ -9,3 +9,7 @@ traffic: {perSecond: 200, size: 1Ki}
 broker:
   persistence:
     size: 100Gi
+
+# Some clouds provision no disk below 20Gi. A running cluster must keep its size, which is 1Gi by default.
+controller:
+  size: 20Gi

@@ -51,7 +51,10 @@ impl Cluster {
 
     /// Returns the user's value for a broker.conf key, or else RocketMQ's default.
     pub(crate) fn broker_setting(&self, key: &str) -> Option<&str> {
-        self.brokers.config_entry(key).map(|entry| entry.value.as_str()).or_else(|| self.stock_default(ConfigFile::Broker, key))
+        self.brokers
+            .config_entry(key)
+            .map(|entry| entry.value.as_str())
+            .or_else(|| self.stock_default(ConfigFile::Broker, key))
     }
 
     pub(crate) fn has_mixed_topic(&self) -> bool {

@@ -22,7 +22,11 @@ pub fn table(addresses: &[Address], translate: Translate) -> String {
 pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     let translate_text = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
-    let title = translator.message(&msg!("In-cluster addresses (all names end in {}):", suffix));
+    let title = translator.message(&if suffix.is_empty() {
+        msg!("In-cluster addresses:")
+    } else {
+        msg!("In-cluster addresses (all names end in {}):", suffix)
+    });
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
     let internal =
         format!("{title}\n{}", format_table(["COMPONENT", "ADDRESS", "SOURCE", "PURPOSE"].map(translate_text), rows));

@@ -73,7 +73,9 @@ pub(crate) fn source_field(file: ConfigFile, key: &str) -> Option<&'static str> 
         | (Proxy, "tlsTestModeEnable" | "tlsCertPath" | "tlsKeyPath" | "tlsKeyPassword") => "tls",
         (NameServer, "listenPort") => "namesrv.port",
         (NameServer, "enableControllerInNamesrv") => "controller.placement",
-        (Controller | Proxy, "metricsExporterType" | "metricsPromExporterHost" | "metricsPromExporterPort") => "metrics",
+        (Controller | Proxy, "metricsExporterType" | "metricsPromExporterHost" | "metricsPromExporterPort") => {
+            "metrics"
+        }
         (Controller, "listenPort" | "controllerType" | "controllerStorePath") => "mode",
         (Controller, _) if key.starts_with("controllerDLeger") || key.starts_with("jRaft") => "controller.replicas",
         (Proxy, "rocketMQClusterName") => "clusterName",
@@ -86,7 +88,10 @@ pub(crate) fn source_field(file: ConfigFile, key: &str) -> Option<&'static str> 
         // A proxy reaches the brokers as the administrator, so only its own checks restrict a client.
         (
             Proxy,
-            "enableACL" | "enableAclRpcHookForClusterMode" | "innerClientAuthenticationCredentials" | "initAuthenticationUser",
+            "enableACL"
+            | "enableAclRpcHookForClusterMode"
+            | "innerClientAuthenticationCredentials"
+            | "initAuthenticationUser",
         ) => "acl",
         (Proxy, _) if key.starts_with("authentication") || key.starts_with("authorization") => "acl",
         _ => return None,

@@ -12,6 +12,7 @@ mod completion;
 mod coredns;
 mod coredns_custom;
 mod coredns_merge;
+mod deployments;
 mod encoding;
 mod escaping;
 mod explain;

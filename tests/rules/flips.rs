@@ -75,6 +75,7 @@ const NO_WARNING_NEEDED: &[&str] = &[
     "broker.groups in `everything`",
     "console.service in `minimal`",
     "external.type in `minimal`",
+    "initResources.",
     "metrics.alerts.enabled in",
     "metrics.dashboard.enabled in",
     "metrics.enabled in `minimal`",

@@ -20,7 +20,7 @@ const FINDINGS_PATH: &str = "tests/data/findings/manifests.findings";
 
 /// `(fixture, reason)` pairs. For these `bad*.yaml` fixtures, `lint` does not find the problem in the rendered
 /// manifests.
-const UNDETECTED_FIXTURES: [(&str, &str); 10] = [
+const UNDETECTED_FIXTURES: [(&str, &str); 11] = [
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),
     ("advertise-mismatch/bad-no-node-ports.yaml", "the Services with node ports can stand in a file that nobody gave"),
@@ -30,6 +30,7 @@ const UNDETECTED_FIXTURES: [(&str, &str); 10] = [
     ("proxy-unfit/bad-version.yaml", "a proxy of others has an image of its own"),
     ("version-unfit/bad-four.yaml", "a replica of others on 4.9 is one, whatever `rmq` would render for it"),
     ("version-unfit/bad-names.yaml", "what we have not tried is no fault of a cluster that runs"),
+    ("version-unfit/bad-synchronous.yaml", "it concerns `broker.acknowledge`, which only values have"),
     ("version-unfit/bad-older.yaml", "what we have not tried is no fault of a cluster that runs"),
 ];
 

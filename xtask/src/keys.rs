@@ -96,7 +96,12 @@ fn build_key_tables(
         let should_keep = |release: &Release| !was_dumped(release);
         copy_existing_definitions(class.name, releases, should_keep, tables.entry(class.name).or_default())?;
     }
-    copy_existing_definitions(PLUG_INS, releases, |release| !should_dump(release), tables.entry(PLUG_INS).or_default())?;
+    copy_existing_definitions(
+        PLUG_INS,
+        releases,
+        |release| !should_dump(release),
+        tables.entry(PLUG_INS).or_default(),
+    )?;
     Ok(tables)
 }
 

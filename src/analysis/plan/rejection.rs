@@ -6,6 +6,7 @@ use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{Lookup, to_u32};
 use super::{Effect, Severity};
+use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
 
@@ -95,6 +96,17 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
                  labels, so it never updates or replaces them"
             ))
         }
+        "StatefulSet"
+            if changes_spec_field("volumeClaimTemplates")
+                && runs_only_name_servers(&pair.old)
+                && runs_only_name_servers(&pair.new) =>
+        {
+            rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
+                .help(msg!(
+                    "To change the name servers' storage, delete the StatefulSet with `--cascade=orphan`, apply, \
+                     and then delete its Pods one at a time"
+                ))
+        }
         "StatefulSet" if changes_spec_field("volumeClaimTemplates") => {
             rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
                 .help(msg!(
@@ -169,4 +181,7 @@ impl NodePorts {
         owner_by_port.extend(requested.into_iter().map(|port| (port, identity.clone())));
         None
     }
+}
+fn runs_only_name_servers(workload: &ObjectVersion<'_>) -> bool {
+    workload.components().map(|component| component.role).eq([Role::NameServer])
 }

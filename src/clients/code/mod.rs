@@ -226,9 +226,11 @@ fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Dia
 
 fn uses_tls(access: &Access, language: &Language, reach: &Reach) -> bool {
     // An Ingress terminates TLS itself.
-    let grpc = access.services.iter().find(|endpoint| endpoint.is_grpc()).and_then(|endpoint| endpoint.outside.as_ref());
+    let grpc =
+        access.services.iter().find(|endpoint| endpoint.is_grpc()).and_then(|endpoint| endpoint.outside.as_ref());
     let ingress = grpc.filter(|outside| outside.port == u32::from(crate::rocketmq::ports::HTTPS));
-    let uses_ingress = ingress.is_some_and(|outside| reach.name_servers == [format!("{}:{}", outside.address, outside.port)]);
+    let uses_ingress =
+        ingress.is_some_and(|outside| reach.name_servers == [format!("{}:{}", outside.address, outside.port)]);
     let cluster_offers_tls = access.tls != Tls::Nowhere || uses_ingress;
     cluster_offers_tls && language.certificate_trust != CertificateTrust::NoTls
 }

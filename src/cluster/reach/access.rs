@@ -153,11 +153,23 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
 fn shared_name_servers(cluster: &Cluster) -> Vec<Endpoint> {
     let mut endpoints = Vec::new();
     for address in cluster.name_servers.joined.iter().filter(|_| cluster.shares_name_servers()) {
-        let Some((host, Ok(port))) = address.rsplit_once(':').map(|(host, port)| (host.to_owned(), port.parse())) else { continue };
-        let is_cluster_name = !host.contains('.') || host.split('.').any(|label| label == "svc" || label.ends_with("-headless"));
+        let Some((host, Ok(port))) = address.rsplit_once(':').map(|(host, port)| (host.to_owned(), port.parse()))
+        else {
+            continue;
+        };
+        let is_cluster_name =
+            !host.contains('.') || host.split('.').any(|label| label == "svc" || label.ends_with("-headless"));
         let external = ExternalAddress { at: host.clone(), address: host.clone(), is_node: false };
         let outside = (!is_cluster_name).then(|| ExternalEndpoint::from_address(external, port));
-        endpoints.push(Endpoint { role: Role::NameServer, pod: host.clone(), service: host.clone(), fqdn: host, port, inner: Vec::new(), outside });
+        endpoints.push(Endpoint {
+            role: Role::NameServer,
+            pod: host.clone(),
+            service: host.clone(),
+            fqdn: host,
+            port,
+            inner: Vec::new(),
+            outside,
+        });
     }
     endpoints
 }

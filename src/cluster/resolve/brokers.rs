@@ -42,7 +42,12 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
     }
 }
 
-pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &External, version: Version) -> Vec<BrokerGroup> {
+pub(super) fn groups(
+    input: &ResolveInput<'_>,
+    release: &Release,
+    external: &External,
+    version: Version,
+) -> Vec<BrokerGroup> {
     let builder = GroupBuilder { input, release, external, version, first_port: *first_broker_port(input, external) };
     (0..input.values.broker.groups).map(|index| builder.build_group(index)).collect()
 }

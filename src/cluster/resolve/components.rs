@@ -53,7 +53,9 @@ pub(super) fn proxies(
     let name = naming::proxies(&release.name);
     let external_address = match proxy.service {
         ServiceType::ClusterIp if proxy.address.is_empty() => None,
-        ServiceType::ClusterIp => Some(ExternalAddress { at: name.clone(), address: proxy.address.clone(), is_node: false }),
+        ServiceType::ClusterIp => {
+            Some(ExternalAddress { at: name.clone(), address: proxy.address.clone(), is_node: false })
+        }
         ServiceType::NodePort => node_port_address(input, &proxy.address),
         ServiceType::LoadBalancer => external.load_balancer_at(&name),
     };

@@ -28,7 +28,8 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         if cluster.keys.table.broker_key(MIXED_TOPICS_KEY).is_none() {
             diagnostics.push(conflict(&field, "version", reason).help("set `version: 5.5.0`"));
         } else if cluster.brokers.config_switch(MIXED_TOPICS_KEY) == Some(false) {
-            diagnostics.push(conflict(&field, "broker.config.enableMixedMessageType", reason).help("remove one of them"));
+            diagnostics
+                .push(conflict(&field, "broker.config.enableMixedMessageType", reason).help("remove one of them"));
         }
     }
 }
@@ -36,8 +37,10 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
 fn check_shared_name_servers(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let replicas = &cluster.name_servers.replicas;
     if cluster.name_servers.joined.is_empty() {
-        let error = replicas.error(code::CONTRADICTION, "`namesrv.replicas` is 0, and `namesrv.join` lists no name server");
-        return diagnostics.push(error.help("list the shared name servers in `namesrv.join`, or set `namesrv.replicas: 3`"));
+        let error =
+            replicas.error(code::CONTRADICTION, "`namesrv.replicas` is 0, and `namesrv.join` lists no name server");
+        return diagnostics
+            .push(error.help("list the shared name servers in `namesrv.join`, or set `namesrv.replicas: 3`"));
     }
     if cluster.has_embedded_controllers() {
         let error = conflict(replicas, "controller.placement", msg!("the controllers would have no Pods"));
@@ -45,11 +48,17 @@ fn check_shared_name_servers(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     let note = "name servers merge the routes of brokers and clusters that have the same name";
     if cluster.release.name == RequestedRelease::DEFAULT_NAME {
-        let error = replicas.error(code::CONTRADICTION, "`namesrv.replicas: 0` needs a release name other than the default");
-        diagnostics.push(error.note(note).help("choose a name that no other cluster on these name servers has, as in `rmq render billing`"));
+        let error =
+            replicas.error(code::CONTRADICTION, "`namesrv.replicas: 0` needs a release name other than the default");
+        diagnostics.push(
+            error
+                .note(note)
+                .help("choose a name that no other cluster on these name servers has, as in `rmq render billing`"),
+        );
     }
     if cluster.cluster_name == "DefaultCluster" {
-        let error = replicas.error(code::CONTRADICTION, "`namesrv.replicas: 0` needs a `clusterName` other than the default");
+        let error =
+            replicas.error(code::CONTRADICTION, "`namesrv.replicas: 0` needs a `clusterName` other than the default");
         diagnostics.push(error.note(note).help("set a `clusterName` that no other cluster on these name servers has"));
     }
 }
@@ -86,8 +95,12 @@ fn check_proxies(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     let port = &proxies.remoting_port;
     let is_metrics_port = matches!(cluster.metrics, Metrics::Brokers(metrics) if metrics == **port);
-    if *proxies.service != ServiceType::NodePort && port.location.is_some() && (**port == ports::PROXY_GRPC || is_metrics_port) {
-        let error = port.error(code::CONTRADICTION, "`proxy.remotingPort` must differ from the gRPC port and from `metrics.port`");
+    if *proxies.service != ServiceType::NodePort
+        && port.location.is_some()
+        && (**port == ports::PROXY_GRPC || is_metrics_port)
+    {
+        let error = port
+            .error(code::CONTRADICTION, "`proxy.remotingPort` must differ from the gRPC port and from `metrics.port`");
         diagnostics.push(error.help(msg!("set `{}`", "proxy.remotingPort: 8080")));
     }
 }

@@ -183,7 +183,9 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
 
 fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Resolved {
     let Values { agent, broker, namesrv, controller, proxy, init_resources, .. } = input.values;
-    let config = |field, settings| brokers::config_entries(input, field, settings).into_iter().map(|entry| [entry.key, entry.value]).collect();
+    let config = |field, settings| {
+        brokers::config_entries(input, field, settings).into_iter().map(|entry| [entry.key, entry.value]).collect()
+    };
     let field = "broker.coordinator.resources";
     let written = defaults::section_with_defaults(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
     let coordinator = resolve_resources(input, field, &values::schema::decode(&written).unwrap_or_default());

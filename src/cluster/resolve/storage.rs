@@ -35,11 +35,17 @@ pub(super) fn provisioned(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<(F
     let has_kv_claims = kv.enabled && !cluster.shares_name_servers() && !cluster.has_embedded_controllers();
     let mut claims = Vec::new();
     for (is_created, section, size, class) in [
-        (uses_claims && existing_claims(input).len() < cluster.groups.len(), "broker.persistence", &store.size, &store.storage_class),
+        (
+            uses_claims && existing_claims(input).len() < cluster.groups.len(),
+            "broker.persistence",
+            &store.size,
+            &store.storage_class,
+        ),
         (uses_claims && cluster.controllers.is_some(), "controller", &controller.size, &controller.storage_class),
         (has_kv_claims, "namesrv.persistence", &kv.size, &kv.storage_class),
     ] {
-        let (owner, class) = if class.is_empty() { ("broker.persistence", &store.storage_class) } else { (section, class) };
+        let (owner, class) =
+            if class.is_empty() { ("broker.persistence", &store.storage_class) } else { (section, class) };
         if is_created {
             let size = input.field_fact(&format!("{section}.size"), size.clone());
             claims.push((size, input.field_fact(&format!("{owner}.storageClass"), class.clone())));
@@ -60,13 +66,18 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
             conflict(claim, "broker.replicas", shared())
                 .help(msg!("bind each volume to a PVC that is named like `{}`; see docs/storage.md", name))
         } else if claim.field == CLAIM_FIELD && broker.groups > 1 {
-            conflict(claim, "broker.groups", shared()).help(msg!("set `{}`", "broker.groupOverrides.INDEX.existingClaim"))
+            conflict(claim, "broker.groups", shared())
+                .help(msg!("set `{}`", "broker.groupOverrides.INDEX.existingClaim"))
         } else if *index == 0 && claim.field != CLAIM_FIELD && !broker.persistence.existing_claim.is_empty() {
             conflict(claim, CLAIM_FIELD, msg!("both select the volume")).help("remove one of them")
         } else if let Some(other) = owners.insert(claim.as_str(), &claim.field) {
             conflict(claim, other, shared()).help("give each broker its own PVC")
-        } else if *index == 0 && cluster.resolved().provisioned.is_empty() && !broker.persistence.storage_class.is_empty() {
-            conflict(claim, "broker.persistence.storageClass", msg!("both select the volume")).help("remove one of them")
+        } else if *index == 0
+            && cluster.resolved().provisioned.is_empty()
+            && !broker.persistence.storage_class.is_empty()
+        {
+            conflict(claim, "broker.persistence.storageClass", msg!("both select the volume"))
+                .help("remove one of them")
         } else {
             continue;
         };
@@ -75,13 +86,19 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
     let modes = &broker.persistence.access_modes;
     if modes.len() > 1 && modes.iter().any(|mode| mode == "ReadWriteOncePod") {
         let field = input.multiline_fact("broker.persistence.accessModes", ());
-        let error = field.error(code::CONTRADICTION, "Kubernetes rejects `ReadWriteOncePod` together with another access mode");
+        let error =
+            field.error(code::CONTRADICTION, "Kubernetes rejects `ReadWriteOncePod` together with another access mode");
         diagnostics.push(error.help("remove one of them"));
     }
     let store = &broker.persistence;
     if store.r#type == PersistenceType::Claim && !store.selector.is_empty() && store.storage_class.is_empty() {
         let field = input.multiline_fact("broker.persistence.selector", ());
-        let warning = field.warning(code::CONTRADICTION, "the PVCs get the default StorageClass, and do not bind to static volumes of another class");
-        diagnostics.push(warning.help("set `broker.persistence.storageClass` to the volumes' class, or to `-` if they have none"));
+        let warning = field.warning(
+            code::CONTRADICTION,
+            "the PVCs get the default StorageClass, and do not bind to static volumes of another class",
+        );
+        diagnostics.push(
+            warning.help("set `broker.persistence.storageClass` to the volumes' class, or to `-` if they have none"),
+        );
     }
 }

@@ -109,10 +109,16 @@ impl UnusedKeyChecker<'_> {
                 "these node ports are only used with `proxy.service: NodePort`",
             );
             if proxy.service == ServiceType::LoadBalancer {
-                self.report(&["proxy.address"], "a load balancer's address is set in `external.loadBalancer.addresses`");
+                self.report(
+                    &["proxy.address"],
+                    "a load balancer's address is set in `external.loadBalancer.addresses`",
+                );
             }
         } else {
-            self.report(&["proxy.remotingPort"], "with `proxy.service: NodePort`, the port is `proxy.remotingNodePort`");
+            self.report(
+                &["proxy.remotingPort"],
+                "with `proxy.service: NodePort`, the port is `proxy.remotingNodePort`",
+            );
         }
         if proxy.enabled && proxy.ingress.host.is_empty() {
             self.report_section("proxy.ingress", &["host"], "no Ingress is rendered without `proxy.ingress.host`");
@@ -122,7 +128,11 @@ impl UnusedKeyChecker<'_> {
         } else if !self.values.namesrv.persistence.enabled {
             self.report_section("namesrv.persistence", &[], "`namesrv.persistence.enabled` is false");
         } else if self.cluster.has_embedded_controllers() {
-            self.report_section("namesrv.persistence", &[], "the KV config is stored on the embedded controllers' volumes");
+            self.report_section(
+                "namesrv.persistence",
+                &[],
+                "the KV config is stored on the embedded controllers' volumes",
+            );
         }
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");

@@ -133,7 +133,7 @@ fn take_message_type(fields: &mut MappingReader<'_>) -> &'static str {
         if key == "message.type" {
             match MessageType::parse(&item.display_value().to_ascii_lowercase()) {
                 Some(known) => message_type = known.as_str(),
- None if item.display_value() == "MIXED" => message_type = crate::values::Topic::MIXED,
+                None if item.display_value() == "MIXED" => message_type = crate::values::Topic::MIXED,
                 None => fields.report(Reason::MessageType, &detail),
             }
         } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.display_value())) {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::rocketmq::properties;
 use super::pod::{ContainerSettings, Env};
 use super::{agent, logback, tls};
 pub(super) use crate::cluster::naming::CONFIG_DIR;
 use crate::cluster::{Cluster, ConfigEntry, Jvm, Process};
+use crate::rocketmq::properties;
 
 /// The name of a per-Pod config file. The kubelet expands the variable.
 pub(super) const POD_CONFIG_FILE: &str = "$(POD_NAME).conf";
@@ -75,7 +75,10 @@ pub(super) fn class_path(cluster: &Cluster) -> String {
 }
 
 /// Returns a properties file with the generated settings, and then the user's, which replace them.
-pub(super) fn config_text<'a>(generated: impl IntoIterator<Item = (&'a str, &'a str)>, overrides: &'a [ConfigEntry]) -> String {
+pub(super) fn config_text<'a>(
+    generated: impl IntoIterator<Item = (&'a str, &'a str)>,
+    overrides: &'a [ConfigEntry],
+) -> String {
     let mut by_key = BTreeMap::new();
     by_key.extend(overrides.iter().map(|entry| (entry.key.as_str(), entry.value.as_str())));
     let mut lines: Vec<_> = generated.into_iter().filter(|(key, _)| !by_key.contains_key(key)).collect();

@@ -27,8 +27,8 @@ const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if cluster.shares_name_servers() {
- return Ok(());
- }
+        return Ok(());
+    }
     let name = naming::name_servers(&cluster.release.name);
     let files = config_files(cluster, renderer)?;
     let checksum = network::checksum_annotation(&files);

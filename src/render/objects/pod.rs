@@ -7,10 +7,10 @@ use minijinja::{Value, context};
 use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
+use super::resources::{init_resources, resources};
 use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
-use super::resources::{init_resources, resources};
 use crate::render::Component;
 use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
@@ -47,7 +47,8 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     annotations.extend(settings.annotations);
     let is_broker = matches!(settings.component, Component::Broker(_));
     if !cluster.has_agent()
-        && ((is_broker && cluster.has_master_and_replicas() && cluster.version.is_v5()) || settings.process.role == Role::Proxy)
+        && ((is_broker && cluster.has_master_and_replicas() && cluster.version.is_v5())
+            || settings.process.role == Role::Proxy)
     {
         annotations.insert(NO_AGENT_ANNOTATION.to_owned(), "true".to_owned());
     }

@@ -10,16 +10,16 @@ use super::network::ConfigMapFile;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, network, tls, workload_object};
+use crate::cluster::config::SHARED_LIMITS;
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::broker_config::shared_acl_settings;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
+use crate::rocketmq::keys::{ConfigFile, KeyType};
 use crate::rocketmq::ports;
 use crate::values::{AntiAffinity, ProxyIngress};
-use crate::cluster::config::SHARED_LIMITS;
-use crate::rocketmq::keys::{ConfigFile, KeyType};
 
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
@@ -46,8 +46,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
     renderer.emit(service(cluster, proxies))?;
     if let Some(spec) = &cluster.resolved().proxy_ingress {
- renderer.emit(ingress(cluster, spec))?;
- }
+        renderer.emit(ingress(cluster, spec))?;
+    }
     renderer.emit(deployment(cluster, proxies, checksum))?;
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
@@ -136,7 +136,8 @@ fn ingress(cluster: &Cluster, spec: &ProxyIngress) -> Object {
         meta.annotations.insert(format!("nginx.ingress.kubernetes.io/{name}"), value.to_owned());
     }
     meta.annotations.extend(spec.annotations.clone());
-    let tls = mapping([("hosts", sequence([spec.host.as_str().into()])), ("secretName", text_or_null(&spec.tls_secret))]);
+    let tls =
+        mapping([("hosts", sequence([spec.host.as_str().into()])), ("secretName", text_or_null(&spec.tls_secret))]);
     let extra_context = context! {
         class => subtree(text_or_null(&spec.class_name)),
         tls => subtree(sequence([tls])),

@@ -38,7 +38,11 @@ fn texts(amounts: &Amounts) -> BTreeMap<&str, String> {
 
 fn to_yaml(sections: [BTreeMap<&str, String>; 2]) -> yaml::Value {
     let [requests, limits] = sections.map(|amounts| {
-        if amounts.is_empty() { yaml::Value::Null } else { mapping(amounts.into_iter().map(|(name, text)| (name.to_owned(), text.into()))) }
+        if amounts.is_empty() {
+            yaml::Value::Null
+        } else {
+            mapping(amounts.into_iter().map(|(name, text)| (name.to_owned(), text.into())))
+        }
     });
     mapping([("requests", requests), ("limits", limits)])
 }

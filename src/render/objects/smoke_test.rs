@@ -33,7 +33,7 @@ pub(super) fn toolbox_script(cluster: &Cluster) -> String {
          CLASS_PATH=\"$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*\"\nCLUSTER_NAME={}\nTIMEOUT={}\n{}",
         shell_quote(&cluster.cluster_name),
         cluster.smoke_test.timeout,
- script(cluster)
+        script(cluster)
     )
 }
 

@@ -30,7 +30,10 @@ impl<'a> Store<'a> {
     pub(super) fn of_brokers(cluster: &Cluster, group: &'a BrokerGroup) -> Self {
         let claim = cluster.resolved().existing_claims.get(&group.index);
         let existing_claim = claim.map(|claim| claim.value.clone()).unwrap_or_default();
-        Self { settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() }, mount_path: &group.store_path }
+        Self {
+            settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() },
+            mount_path: &group.store_path,
+        }
     }
 
     /// Returns the volume of another server. Without a `class` of its own, it has the brokers' class and access modes.
@@ -92,7 +95,9 @@ impl<'a> Store<'a> {
             }
             PersistenceType::Claim | PersistenceType::Local => return None,
             PersistenceType::EmptyDir => ("emptyDir", mapping::<&str>([])),
-            PersistenceType::HostPath => ("hostPath", mapping([("path", path.as_str().into()), ("type", "Directory".into())])),
+            PersistenceType::HostPath => {
+                ("hostPath", mapping([("path", path.as_str().into()), ("type", "Directory".into())]))
+            }
         };
         Some(mapping([("name", CLAIM_TEMPLATE_NAME.into()), source]))
     }

@@ -62,7 +62,8 @@ pub fn complete(text: &str, offset: usize) -> Option<Completions> {
 fn complete_keys(text: &str, context: &CursorContext) -> Vec<Completion> {
     let is_absent = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
     if let Some(file) = broker_key::config_file_at(&context.path) {
-        let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(|table| broker_key::settable_keys(table, file));
+        let all_keys =
+            broker_key::key_table_for_file(text).into_iter().flat_map(|table| broker_key::settable_keys(table, file));
         let available = all_keys.filter(|key| is_absent(key.name));
         return available.map(|key| config_key_completion(&key, context)).collect();
     }

@@ -2,8 +2,8 @@
 
 use super::common::{JVM_OPTIONS_FIELD, Jvm, Workload, heap_field};
 use crate::k8s::Quantity;
-use crate::values::{Placement, StringMap};
 use crate::values::schema::{Kind, format};
+use crate::values::{Placement, StringMap};
 
 section! {
     /// The controllers.

@@ -1,8 +1,10 @@
 //! The proxies.
 
-use super::common::{ANNOTATIONS_KIND, JVM_OPTIONS_FIELD, Jvm, Workload, heap_field, limits_field, requests_field, resources_field};
-use crate::values::{ServiceType, StringMap};
+use super::common::{
+    ANNOTATIONS_KIND, JVM_OPTIONS_FIELD, Jvm, Workload, heap_field, limits_field, requests_field, resources_field,
+};
 use crate::values::schema::{Kind, format};
+use crate::values::{ServiceType, StringMap};
 
 section! {
     /// The proxies.

@@ -105,7 +105,7 @@ impl Release {
     pub fn render(&self, extra_args: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> =
             self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).collect();
-        manifest::render(&self.testbed.tools, Self::DEFAULT_NAME, &self.namespace, &arguments)
+        manifest::render(&self.testbed.tools, self.name, &self.namespace, &arguments)
     }
 
     /// Renders with additional arguments, applies the result, and returns the updated release.

@@ -1,5 +1,7 @@
 //! Finds the servers that clients outside Kubernetes can use without credentials.
 
+use std::collections::BTreeMap;
+
 use super::acl::reads_acl_file;
 use crate::analysis::discovery::Service;
 use crate::analysis::lint::context::LintContext;
@@ -117,10 +119,15 @@ pub(crate) fn in_values(cluster: &Cluster) -> Vec<OpenPort> {
 /// Lists each way in which a server is exposed once, even if each of its Pods has a Service.
 pub(crate) fn in_manifests(context: &LintContext<'_>) -> Vec<OpenPort> {
     let mut open = Vec::new();
+    let backends = ingress_backends(context);
     for server in &context.servers {
         let Some(kind) = open_server(server) else { continue };
         let mut found: Vec<(Entrance, Fact<()>)> = Vec::new();
         for service in context.inventory.services_of(server.workload) {
+            if server.role == Role::Proxy {
+                let backend = backends.get(&(service.identity.namespace.clone(), service.identity.name.clone()));
+                found.extend(backend.map(|field| (Entrance::Ingress, field.clone())));
+            }
             if let Some(field) = service.external_exposure()
                 && let Some(entrance) = service_entrance(context, service)
                 && found.iter().all(|(earlier, _)| *earlier != entrance)
@@ -135,6 +142,29 @@ pub(crate) fn in_manifests(context: &LintContext<'_>) -> Vec<OpenPort> {
         open.extend(found.into_iter().map(|(entrance, field)| OpenPort { entrance, server: kind, field }));
     }
     open
+}
+
+/// Returns the Services to which an Ingress routes anything but metrics, by namespace and name.
+fn ingress_backends(context: &LintContext<'_>) -> BTreeMap<(Option<String>, String), Fact<()>> {
+    let mut services = BTreeMap::new();
+    for object in context.objects() {
+        let Some(spec) = object.node.get("spec").filter(|_| object.identity.is_kind("networking.k8s.io", "Ingress"))
+        else {
+            continue;
+        };
+        let paths = spec.items("rules").iter().filter_map(|rule| rule.get("http")).flat_map(|http| http.items("paths"));
+        for backend in paths.filter_map(|path| path.get("backend")).chain(spec.get("defaultBackend")) {
+            if let Some(service) = backend.get("service")
+                && let Some(node) = service.get("name")
+                && let Some(name) = node.as_str()
+                && service.get("port").and_then(|port| port.get("name")?.as_str()) != Some("metrics")
+            {
+                let field = Fact { value: (), field: "backend".to_owned(), location: node.location, section: None };
+                services.insert((object.identity.namespace.clone(), name.to_owned()), field);
+            }
+        }
+    }
+    services
 }
 
 fn host_entrance(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Entrance, Fact<()>)> {

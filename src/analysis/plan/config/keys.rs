@@ -323,9 +323,13 @@ fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
         "maxDelayTimeMills" => setting.harmful_if_lowered(Severity::Clients, |_, new| {
             msg!("Timer messages with a delay above {} seconds are rejected", new / 1000)
         }),
-        "maxUserPropertySize" | "userPropertyMaxNum" | "maxMessageGroupSize" | "maxInvisibleTimeMills" | "maxTransactionRecoverySecond" | "grpcMaxInboundMessageSize" => {
-            setting.harmful_if_lowered(Severity::Clients, |_, _| msg!("Proxies reject requests that they accepted before"))
-        }
+        "maxUserPropertySize"
+        | "userPropertyMaxNum"
+        | "maxMessageGroupSize"
+        | "maxInvisibleTimeMills"
+        | "maxTransactionRecoverySecond"
+        | "grpcMaxInboundMessageSize" => setting
+            .harmful_if_lowered(Severity::Clients, |_, _| msg!("Proxies reject requests that they accepted before")),
         "enableTopicMessageTypeCheck" | "enableMessageBodyEmptyCheck" if setting.is_enabled() => {
             harmful(Severity::Clients, msg!("Proxies reject requests that they accepted before"))
         }
@@ -341,11 +345,12 @@ fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
 /// Assesses the keys of name servers and controllers; `None` for other keys.
 fn assess_coordination_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "kvConfigPath" => harmful(Severity::Clients, msg!("The name servers' KV config is not moved: write its entries again")),
-        "enableElectUncleanMaster" if setting.is_enabled() => harmful(
-            Severity::Loss,
-            msg!("An out-of-sync replica can become master, which loses acknowledged messages"),
-        ),
+        "kvConfigPath" => {
+            harmful(Severity::Clients, msg!("The name servers' KV config is not moved: write its entries again"))
+        }
+        "enableElectUncleanMaster" if setting.is_enabled() => {
+            harmful(Severity::Loss, msg!("An out-of-sync replica can become master, which loses acknowledged messages"))
+        }
         "enableElectUncleanMaster" => Verdict::Harmless("it protects the data"),
         "electMasterMaxRetryCount" => harmless_if(setting.is_increased(), "a higher value is less restrictive"),
         "enableTopicList" | "enableAllTopicList" => setting.harmful_if_disabled(

@@ -176,13 +176,16 @@ fn assess_resources(
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
     let server_container = container.server.and_then(|component| component.container.as_ref());
     let has_known_heap = server_container.is_some_and(|server| server.memory.jvm.is_some());
+    let main_container = context.pair.new.components().find_map(|component| component.container.as_ref());
+    let main_image = main_container.map(|main| find_container(&context.pair.new, "containers", &main.name).at("image"));
+    let is_own_helper = context.pair.is_rendered_by_rmq() && main_image == Some(container.new.at("image"));
     match (bound, resource) {
         ("requests", "cpu" | "memory" | "ephemeral-storage") => {
             Verdict::Harmless("it only affects scheduling, provided that the nodes have capacity")
         }
         ("limits", "cpu" | "memory" | "ephemeral-storage") if !is_lowered => Verdict::Harmless("the limit is raised"),
         ("limits", "cpu") => harmless_if(
-            container.server.is_some() && new >= Some(MIN_CPU_LIMIT),
+            (container.server.is_some() || is_own_helper) && new >= Some(MIN_CPU_LIMIT),
             "the server may be throttled, but keeps running",
         ),
         ("limits", "memory") if has_known_heap => {

@@ -1,6 +1,6 @@
 //! Follows an address query through a server block, in the order in which CoreDNS runs its plugins.
 //!
-//! `cargo xtask e2e coredns` compares the results with those of the real CoreDNS.
+//! `cargo xtask e2e coredns-directives` compares the results with those of the real CoreDNS.
 
 use std::collections::BTreeMap;
 
@@ -92,7 +92,8 @@ impl<'a> Resolver<'a> {
         }
         let mut patterns = BTreeMap::new();
         for text in texts.into_iter().take(MAX_PATTERNS) {
-            patterns.extend(RegexBuilder::new(text).size_limit(MAX_COMPILED_BYTES).build().ok().map(|regex| (text, regex)));
+            patterns
+                .extend(RegexBuilder::new(text).size_limit(MAX_COMPILED_BYTES).build().ok().map(|regex| (text, regex)));
         }
         Self { plugins, patterns, namespace }
     }
@@ -153,7 +154,10 @@ impl<'a> Resolver<'a> {
             }
             if !continues && is_match.is_some() {
                 // Only `hosts` can answer for a name that was not rewritten.
-                let has_entry = self.all("hosts").flat_map(|hosts| hosts.lines.iter().flatten()).any(|word| lowercase_fqdn(word) == name);
+                let has_entry = self
+                    .all("hosts")
+                    .flat_map(|hosts| hosts.lines.iter().flatten())
+                    .any(|word| lowercase_fqdn(word) == name);
                 plugin.stop_if(Some(name != service && !has_entry))?;
                 break;
             }
@@ -233,5 +237,6 @@ impl<'a> Resolver<'a> {
 /// Returns true if an `acl` policy has no such section, or lists one of `values` in it.
 fn policy_covers(policy: &[&str], section: &str, values: &[&str]) -> bool {
     let mut words = policy.iter().skip_while(|word| !word.eq_ignore_ascii_case(section));
-    words.next().is_none() || words.take_while(|word| !is_any_of(word, &["type", "net"])).any(|word| is_any_of(word, values))
+    words.next().is_none()
+        || words.take_while(|word| !is_any_of(word, &["type", "net"])).any(|word| is_any_of(word, values))
 }

@@ -43,8 +43,11 @@ pub(super) fn check(context: &MergeContext<'_>, merged: &str) -> Diagnostics {
         let info = Diagnostic::info(code::COREFILE_UNSEEN, msg!("only the first {} names were verified", checked));
         diagnostics.push(info.help("use `--strategy zone`, which no other directive affects"));
     }
-    for import in context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Block(context.target.index)) {
-        let message = msg!("`import {}` may add directives that keep the RocketMQ names from resolving", import.pattern);
+    for import in
+        context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Block(context.target.index))
+    {
+        let message =
+            msg!("`import {}` may add directives that keep the RocketMQ names from resolving", import.pattern);
         let info = Diagnostic::info(code::COREFILE_UNSEEN, message).help(HELP);
         diagnostics.push(context.source_map.locate_diagnostic(import.span, info));
     }

@@ -1,5 +1,6 @@
-// A gRPC producer with the library's default settings, without TLS. Usage: grpc TOPIC PROXY:PORT
+// A gRPC producer with the library's default settings, without TLS. Usage: grpc TOPIC PROXY:PORT [DELAY]
 //
+// With a delay such as 48h, it delays the messages with odd numbers.
 // It prints a line for each acknowledged message, in the format of tests/e2e/java/Journal.java.
 package main
 
@@ -31,6 +32,13 @@ func main() {
 		id := fmt.Sprintf("%s-%d", topic, number)
 		message := &rocketmq.Message{Topic: topic, Body: []byte(id)}
 		message.SetKeys(id)
+		if len(os.Args) > 3 && number%2 == 1 {
+			delay, err := time.ParseDuration(os.Args[3])
+			if err != nil {
+				log.Fatal(err)
+			}
+			message.SetDelayTimestamp(time.Now().Add(delay))
+		}
 		if receipts, err := sender.Send(context.Background(), message); err != nil {
 			log.Print(err)
 		} else {

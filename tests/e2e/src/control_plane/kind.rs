@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
-const KINDS: [(&str, &str, bool); 23] = [
+const KINDS: [(&str, &str, bool); 24] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
     ("Deployment", "deployments", true),
@@ -23,6 +23,7 @@ const KINDS: [(&str, &str, bool); 23] = [
     ("PodMonitor", "podmonitors", true),
     ("PrometheusRule", "prometheusrules", true),
     ("ReplicaSet", "replicasets", true),
+    ("ResourceQuota", "resourcequotas", true),
     ("Secret", "secrets", true),
     ("Service", "services", true),
     ("ServiceAccount", "serviceaccounts", true),

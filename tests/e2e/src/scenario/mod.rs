@@ -22,6 +22,7 @@ mod controllers;
 mod coredns;
 mod credential_rotation;
 mod default_clients;
+mod deployments;
 mod diagnostics;
 mod disk_full;
 mod disk_lost;
@@ -137,6 +138,7 @@ pub enum RunTier {
 pub const ALL: &[&Scenario] = &[
     &network::SCENARIO,
     &coredns::SCENARIO,
+    &coredns::DIRECTIVES,
     &apply::stock::SCENARIO,
     &apply::SCENARIO,
     &apply::ALL_EXAMPLES_SCENARIO,
@@ -180,6 +182,13 @@ pub const ALL: &[&Scenario] = &[
     &zones::SCENARIO,
     &standalone::SCENARIO,
     &replicated::SCENARIO,
+    &deployments::quota::SCENARIO,
+    &deployments::gateway::SCENARIO,
+    &deployments::volumes::SCENARIO,
+    &deployments::shared::SCENARIO,
+    &deployments::version_4::REPLICATED,
+    &deployments::version_4::ACL,
+    &deployments::restored::SCENARIO,
     &master_suspected::SCENARIO,
     &master_paused::SCENARIO,
     &agent_off::SCENARIO,

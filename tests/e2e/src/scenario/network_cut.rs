@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-pub const WITH_CONTROLLERS: Scenario = Scenario { tier: RunTier::Always, ..SCENARIO }.with_controllers(
+pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "master-cut-off",
     "controller mode on 5.5.0: the master is disconnected for 30 s, and no acknowledged message is lost",
 );

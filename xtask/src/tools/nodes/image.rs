@@ -23,8 +23,8 @@ const ROCKETMQ_VERSION: &str = "5.5.0";
 const JAVA_HOME: &str = "/opt/java/openjdk";
 
 /// The host packages whose executables are copied into the image. The official image contains the same packages.
-const DEBIAN_PACKAGES: [&str; 9] =
-    ["bash", "coreutils", "dash", "findutils", "grep", "hostname", "openssl", "sed", "util-linux"];
+const DEBIAN_PACKAGES: [&str; 10] =
+    ["bash", "coreutils", "dash", "findutils", "grep", "hostname", "openssl", "sed", "tar", "util-linux"];
 
 /// Shared libraries that the JVM or the DNS resolver loads at run time. `ldd` does not list them.
 const DLOPENED_LIBRARIES: [&str; 8] = [

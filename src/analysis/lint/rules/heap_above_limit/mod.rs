@@ -9,9 +9,9 @@ use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::harmful_setting::{V5, version_may_be_at_least};
 use crate::analysis::lint::shared::memory::{MIB, expected_usage, format_mebibytes, memory_limit, minimum_usage};
 use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
-use crate::cluster::{Cluster, Metrics, Role};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::model::{Container, Model};
+use crate::cluster::{Cluster, Metrics, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
@@ -64,7 +64,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Reports a limit that is too low for the JVM in the coordinator sidecar or in an init container.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let runs_mqadmin = matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
+    let runs_mqadmin =
+        matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
     let runs_join = cluster.has_agent() && !cluster.name_servers.joined.is_empty();
     let resolved = cluster.resolved();
     for (has_jvm, [_, limits], required) in [

@@ -6,8 +6,8 @@
 //! - openmessaging/dledger 0.2.3, `DLedgerConfig.java`, line 73: flush interval 10 ms.
 
 use super::{Check, ModelCheck, Rule};
-use crate::cluster::Cluster;
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::cluster::Cluster;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics, Severity, msg};
 use crate::values::Mode;
@@ -67,8 +67,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// The keys that do not apply to the gRPC clients of a proxy, each with the reason.
 const KEYS_IGNORED_BY_PROXIES: [(&str, Severity, &str); 5] = [
-    ("autoCreateTopicEnable", Severity::Warning, "gRPC clients need a route before they send, so declare their topics in `topics`"),
-    ("messageDelayLevel", Severity::Info, "gRPC clients set a delivery time, and their retries follow the consumer group's policy"),
+    (
+        "autoCreateTopicEnable",
+        Severity::Warning,
+        "gRPC clients need a route before they send, so declare their topics in `topics`",
+    ),
+    (
+        "messageDelayLevel",
+        Severity::Info,
+        "gRPC clients set a delivery time, and their retries follow the consumer group's policy",
+    ),
     ("slaveReadEnable", Severity::Info, "gRPC consumers use POP requests, which proxies send to the master"),
     ("longPollingEnable", Severity::Info, "gRPC consumers use POP requests, which proxies send to the master"),
     ("traceTopicEnable", Severity::Info, "gRPC clients do not write to the trace topic"),

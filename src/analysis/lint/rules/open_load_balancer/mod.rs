@@ -26,8 +26,8 @@ fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 
 fn finding(port: &OpenPort, ranges_field: &str) -> Option<Diagnostic> {
     if port.entrance == Entrance::Ingress {
- return Some(port.field.warning(CODE, port.message()).help(msg!("set `{}`", "acl.enabled: true")));
- }
+        return Some(port.field.warning(CODE, port.message()).help(msg!("enable ACL on the proxies")));
+    }
     if port.entrance != Entrance::PublicLoadBalancer {
         return None;
     }

@@ -4,21 +4,27 @@
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
 use super::{ModelCheck, Rule};
-use crate::cluster::{Cluster, Resources};
 use crate::cluster::model::Model;
+use crate::cluster::{Cluster, Resources};
 use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 308, name: "request-above-limit" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Both(check_model, check_values)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Both(check_model, check_values)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     check(&model.containers.iter().map(|container| &container.memory.resources).collect::<Vec<_>>(), diagnostics);
 }
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for [requests, limits] in [cluster.resolved().coordinator_resources.clone(), cluster.resolved().init_resources.clone()] {
+    for [requests, limits] in
+        [cluster.resolved().coordinator_resources.clone(), cluster.resolved().init_resources.clone()]
+    {
         check(&[&Resources { requests, limits }], diagnostics);
     }
 }

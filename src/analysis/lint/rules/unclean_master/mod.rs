@@ -1,15 +1,19 @@
 //! `enableElectUncleanMaster=true`: a replica that is out of sync can become master.
 
 use super::{Check, ModelCheck, Rule};
-use crate::cluster::Cluster;
-use crate::rocketmq::keys::ConfigFile;
 use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Severity};
+use crate::rocketmq::keys::ConfigFile;
 
 pub(crate) const CODE: Code = Code { number: 413, name: "unclean-master" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Values(check_values, "a line check covers config files")), manifest_checks: &[Check::Setting(&UNCLEAN_ELECTION)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Values(check_values, "a line check covers config files")),
+    manifest_checks: &[Check::Setting(&UNCLEAN_ELECTION)],
+    suppresses: &[],
+};
 
 const UNCLEAN_ELECTION: HarmfulSetting = HarmfulSetting {
     pattern: "enableElectUncleanMaster=true",

@@ -16,8 +16,12 @@ use crate::values::{Acknowledge, Mode};
 
 pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Both(check_model, check_values)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Both(check_model, check_values)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// Reports at most one version problem for each broker workload in controller or replicated mode.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
@@ -38,7 +42,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_synchronous = *cluster.mode == Mode::Replicated && *cluster.brokers.acknowledge == Acknowledge::TwoCopies;
     if is_synchronous && !cluster.version.is_v5() {
         diagnostics.push(
-            cluster.version
+            cluster
+                .version
                 .warning(CODE, "on RocketMQ 4, a send that is not replicated returns a status instead of an error")
                 .note("the master keeps the only copy, and returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT")
                 .help("make producers accept only SEND_OK, and then ignore this warning; or set `mode: dledger`"),

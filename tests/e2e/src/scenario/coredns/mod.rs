@@ -1,6 +1,7 @@
 //! Runs the output of `rmq coredns` on a real CoreDNS, with the stock Corefiles of several distributions.
 
 mod custom;
+mod directives;
 mod invalid;
 mod node_local;
 mod queries;
@@ -28,6 +29,17 @@ pub const SCENARIO: Scenario = Scenario {
     tier: RunTier::Always,
     tools: &[],
     run,
+};
+
+pub const DIRECTIVES: Scenario = Scenario {
+    name: "coredns-directives",
+    description: "the merge warns about exactly those directives that keep a broker's name from resolving",
+    run: |harness, _| {
+        let fixture = Fixture::new(harness)?;
+        directives::check_directives(&fixture, fixture.broker_names()?.first().context("no broker")?)?;
+        harness.testbed.delete_namespace(NAMESPACE)
+    },
+    ..SCENARIO.only_in_full_runs()
 };
 
 const NAMESPACE: &str = "names";

@@ -45,6 +45,6 @@ fn await_status(
 }
 
 /// Waits until the toolbox is ready.
-pub(super) fn await_toolbox(release: &Release) -> Result<Arc<PodHandle>> {
+pub fn await_toolbox(release: &Release) -> Result<Arc<PodHandle>> {
     wait_for("ready toolbox", TIMEOUT, || Ok(release.pods("toolbox").into_iter().find(|pod| pod.snapshot().is_ready)))
 }

@@ -65,6 +65,22 @@ public class JoinTest {
     }
 
     @Test
+    public void onSharedNameServersRejectsAnotherClusterOrNamespace() {
+        cluster.environment.remove("JOINED");
+        cluster.environment.put("RMQ_OWN_CLUSTER", "billing");
+        assertEquals(0, joinBeside("billing", "10.0.0.1"));
+        assertEquals(1, joinBeside("shop", "10.0.0.1"));
+        assertEquals(1, joinBeside("billing", "pod-0.brokers.staging.svc.cluster.local"));
+    }
+
+    private int joinBeside(String clusterName, String host) {
+        String group = "{'cluster':'" + clusterName + "','brokerAddrs':{0:'" + host + ":10911'}}";
+        String table = "{'brokerAddrTable':{'broker-a':" + group + "}}";
+        cluster.respond("new:9876", GET_BROKER_CLUSTER_INFO, table.replace('\'', '"'));
+        return join();
+    }
+
+    @Test
     public void acceptsAnotherReplicaOfItsOwnGroup() throws IOException {
         configure("pod-1", "broker-a", "broker-a");
         assertEquals(0, join());

@@ -210,6 +210,11 @@ public class TopicsTest {
     }
 
     @Test
+    public void widensATypeToMixed() {
+        assertPrints("mq-broker: updated topic orders, type: MIXED\n", "topic orders 2 MIXED");
+    }
+
+    @Test
     public void orderingAConsumerGroupKeepsItsOtherSettings() {
         groups.put(
                 "g",

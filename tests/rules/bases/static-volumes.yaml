@@ -1,0 +1,2 @@
+broker: {persistence: {storageClass: "-"}}
+namesrv: {persistence: {enabled: true}}
