@@ -62,11 +62,19 @@ version: "5.5.0"
 #     # nodes[i] and is pinned to that node. `hostPath`: a directory on whichever node runs the Pod.
 #     # `emptyDir`: all data is lost when the Pod is deleted.
 #     type: claim
-#     # The StorageClass of the PVCs. If empty, the default StorageClass is used.
+#     # The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static
+#     # volumes without a class. See docs/storage.md.
 #     storageClass: ""
 #     # The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even
 #     # unconsumed ones. Set `traffic` to calculate the size that you need.
 #     size: 20Gi
+
+# # The controllers, which elect a new master when a master fails. Only used with `mode: controller`.
+# # They carry no message traffic.
+# controller:
+#   # The size of each controller's volume. 1Gi is enough, but some clouds provision no disk below
+#   # 20Gi. Never delete more than one of these volumes.
+#   size: 20Gi
 
 # # Access for clients outside the Kubernetes cluster. See docs/addresses.md.
 # external:

@@ -135,7 +135,7 @@ fn no_patch_removes_a_jar_silently() {
 #[test]
 fn forwarding_is_rendered_only_if_requested_and_tested() {
     for (values, forwards) in
-        [("{}".to_owned(), false), (FORWARD.to_owned(), true), (format!("{FORWARD}version: 5.3.3"), false)]
+        [("{}".to_owned(), false), (FORWARD.to_owned(), true), (format!("{FORWARD}version: 5.3.1"), false)]
     {
         let manifests = run(&["render"], &values).stdout;
         assert!(manifests.contains("rmq-agent.jar=broker,election"), "{values}");

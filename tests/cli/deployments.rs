@@ -54,6 +54,7 @@ fn an_error_names_the_other_field() {
         ("namesrv: {config: {kvConfigPath: /a}, persistence: {enabled: true}}", "namesrv.persistence"),
         ("namesrv: {replicas: 0}", "namesrv.join"),
         (SHARED, "clusterName"),
+        ("proxy: {enabled: true, config: {maxUserPropertySize: 16k}}", "maxUserPropertySize"),
     ] {
         let output = render(values);
         assert!(

@@ -281,7 +281,9 @@ fn caveats_are_reported() {
         ("    template IN A {\n        rcode NXDOMAIN\n    }\n", &[39]),
         ("    template IN MX mq.example\n    template ANY ANY other.example\n", &[]),
         ("    rewrite stop name suffix .example .other.example\n", &[39]),
-        ("    rewrite name prefix one- two-\n    rewrite name substring zzz y\n", &[39]),
+        // CoreDNS appends a dot to a prefix, so only whole labels match.
+        ("    rewrite name prefix one- two-\n    rewrite name substring zzz y\n", &[]),
+        ("    rewrite name prefix one-broker-0 two\n", &[39]),
         ("    rewrite name suffix .example.org .other.example\n    rewrite type ANY HINFO\n", &[]),
         ("    hosts {\n        // names\n        fallthrough\n    }\n", &[39]),
         ("    hosts {\n        fallthrough\n    }\n", &[]),

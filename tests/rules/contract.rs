@@ -65,6 +65,7 @@ fn every_directory_is_a_rule_and_has_its_files() {
             let counterpart = match name.rsplit_once('.') {
                 Some((stem, "yaml")) if stem.starts_with("bad-") => format!("{stem}.snap"),
                 Some((stem, "snap")) if stem.starts_with("bad-") => format!("{stem}.yaml"),
+                Some((_, "rs")) => "mod.rs".to_owned(),
                 _ => panic!("{directory}/{name} belongs to nothing"),
             };
             assert!(names.contains(&counterpart), "{directory}/{name} has no {counterpart}");

@@ -20,7 +20,8 @@ const FINDINGS_PATH: &str = "tests/data/findings/manifests.findings";
 
 /// `(fixture, reason)` pairs. For these `bad*.yaml` fixtures, `lint` does not find the problem in the rendered
 /// manifests.
-const UNDETECTED_FIXTURES: [(&str, &str); 11] = [
+const UNDETECTED_FIXTURES: [(&str, &str); 12] = [
+    ("ineffective-broker-key/bad-proxy.yaml", "the keys that gRPC clients ignore are checked only in values"),
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),
     ("advertise-mismatch/bad-no-node-ports.yaml", "the Services with node ports can stand in a file that nobody gave"),

@@ -31,8 +31,10 @@ mod rules {
     mod duplicate_node;
     mod ends_at_once;
     mod floating_tag;
+    mod forwarding_unavailable;
     mod group_stride_too_small;
     mod heap_above_limit;
+    mod heap_above_request;
     mod hook_fails;
     mod host_alias_without_ip;
     mod host_network_names;
@@ -72,8 +74,10 @@ mod rules {
     mod port_clash;
     mod probe_kills_recovery;
     mod proxy_address;
+    mod proxy_ingress_unfit;
     mod proxy_unfit;
     mod proxy_without_cluster;
+    mod quota_rejects_pod;
     mod raft_group_size;
     mod raft_id;
     mod removed_api;
@@ -103,10 +107,12 @@ mod rules {
     mod topics_by_mistake;
     mod unclean_master;
     mod unknown_broker_key;
+    mod unmet_dependency;
     mod unpinned_address;
     mod unproven_broker_key;
     mod version_unfit;
     mod versions_apart;
+    mod volume_below_minimum;
     mod vulnerable_version;
     mod zone_count;
 }

@@ -31,7 +31,7 @@ fn values_override_defaults_and_null_removes_entries() {
         (
             r#"{"broker": {"groupOverrides": {"0": {"uid": 1}}}}"#,
             "broker.groupOverrides.0",
-            r#"{"brokerName":"","peers":[],"storePath":"","uid":1}"#,
+            r#"{"brokerName":"","peers":[],"storePath":"","existingClaim":"","uid":1}"#,
         ),
         (r#"{"nodes": [{"name": "a"}]}"#, "nodes", r#"[{"name":"a","address":""}]"#),
         (r#"{"broker": {"jvm": {"heap": 1073741824}}}"#, "broker.jvm.heap", r#""1073741824""#),

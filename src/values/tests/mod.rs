@@ -50,7 +50,10 @@ fn the_field_table_matches_the_structs() {
         let tree = section_with_defaults(ROOT, Some(&user));
         let values = Values::deserialize(&tree).expect("values");
         let serialized = serde_json::to_value(&values).expect("JSON");
-        assert_eq!(serialized, as_json(&tree));
+        let mut expected = as_json(&tree);
+        // `Coordinator` is `Copy`, so `cluster::resolve` reads its resources from the tree.
+        expected["broker"]["coordinator"].as_object_mut().expect("a section").remove("resources");
+        assert_eq!(serialized, expected);
     }
 }
 

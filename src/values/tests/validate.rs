@@ -84,7 +84,8 @@ fn unknown_keys_get_suggestions() {
         ),
         (
             "storageClass: x",
-            "RMQ010 1:1 unknown key `storageClass` | `storageClass` belongs under `broker.persistence`",
+            "RMQ010 1:1 unknown key `storageClass` | `storageClass` belongs under `broker.persistence`, \
+             `namesrv.persistence` or `controller`",
         ),
         (
             "podSecurity: {level: baseline}",

@@ -652,7 +652,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # SHA-256: "2ea6bef7c896e9bb430380a42a2406c55c6dbbf462d1314e26d3703b377685de"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -674,7 +674,7 @@ metadata:
 immutable: true
 binaryData:
   # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
-  # SHA-256: a93429d8cd298dab955ff11f8c4b6b8e8addebe79c31da80eb27ee6c88983dae
+  # SHA-256: a0ef6338cae89154952e3db6ffca20818ca309542485c00afdae1b1106b48c2e
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---
@@ -1325,6 +1325,7 @@ data:
       "enableAclRpcHookForClusterMode": "true",
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
+      "maxDelayTimeMills": 259200000,
       "metricsExporterType": "PROM",
       "metricsPromExporterHost": "0.0.0.0",
       "metricsPromExporterPort": 5557,
@@ -1442,7 +1443,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "701ba72040c8e5344406fcd1a69fb05c"
+        rmq.dev/config-checksum: aae955daac22dedd90e1f1e2bbcc97f4
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -2132,6 +2133,8 @@ spec:
           value: "rocketmq-broker=3"
         - name: JAVA_TOOL_OPTIONS
           value: "-Dtls.enable=true"
+        - name: RMQ_OWN_CLUSTER
+          value: DefaultCluster
         resources:
           requests:
             cpu: 100m

@@ -795,7 +795,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # SHA-256: "2ea6bef7c896e9bb430380a42a2406c55c6dbbf462d1314e26d3703b377685de"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -1728,6 +1728,8 @@ spec:
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
         - name: RMQ_TOOLBOX_BROKER_GROUPS
           value: "rocketmq-broker=3"
+        - name: RMQ_OWN_CLUSTER
+          value: DefaultCluster
         resources:
           requests:
             cpu: 100m

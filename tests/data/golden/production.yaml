@@ -612,7 +612,7 @@ spec:
       volumeMode: Filesystem
       resources:
         requests:
-          storage: 1Gi
+          storage: 20Gi
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -658,7 +658,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # SHA-256: "2ea6bef7c896e9bb430380a42a2406c55c6dbbf462d1314e26d3703b377685de"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -680,7 +680,7 @@ metadata:
 immutable: true
 binaryData:
   # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
-  # SHA-256: a93429d8cd298dab955ff11f8c4b6b8e8addebe79c31da80eb27ee6c88983dae
+  # SHA-256: a0ef6338cae89154952e3db6ffca20818ca309542485c00afdae1b1106b48c2e
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---
@@ -961,7 +961,7 @@ spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 120
+      terminationGracePeriodSeconds: 210
       securityContext:
         runAsNonRoot: true
         runAsUser: 3000
@@ -1086,7 +1086,7 @@ spec:
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
-        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -1359,6 +1359,7 @@ data:
       "enableAclRpcHookForClusterMode": "true",
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
+      "maxDelayTimeMills": 259200000,
       "metricsExporterType": "PROM",
       "metricsPromExporterHost": "0.0.0.0",
       "metricsPromExporterPort": 5557,
@@ -1474,7 +1475,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "5de41f11a291d4d44c1d2d16bc528951"
+        rmq.dev/config-checksum: "7bca3ec7a07ede03c6da0f75bbe8d916"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -2439,6 +2440,8 @@ spec:
           value: /run/tls-ca/ca.crt
         - name: JAVA_TOOL_OPTIONS
           value: "-Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false"
+        - name: RMQ_OWN_CLUSTER
+          value: DefaultCluster
         resources:
           requests:
             cpu: 100m

@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # SHA-256: "2ea6bef7c896e9bb430380a42a2406c55c6dbbf462d1314e26d3703b377685de"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -1102,6 +1102,7 @@ data:
     {
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
+      "maxDelayTimeMills": 259200000,
       "metricsExporterType": "PROM",
       "metricsPromExporterHost": "0.0.0.0",
       "metricsPromExporterPort": 5557,
@@ -1215,7 +1216,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: b4f309bae0eb87e3b204f904b20ce96d
+        rmq.dev/config-checksum: "0da04486812f0913373873698becf9bd"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1699,6 +1700,8 @@ spec:
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
         - name: RMQ_TOOLBOX_BROKER_GROUPS
           value: "rocketmq-broker=3"
+        - name: RMQ_OWN_CLUSTER
+          value: DefaultCluster
         resources:
           requests:
             cpu: 100m

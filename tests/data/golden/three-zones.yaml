@@ -570,7 +570,7 @@ spec:
       volumeMode: Filesystem
       resources:
         requests:
-          storage: 1Gi
+          storage: 20Gi
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -616,7 +616,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "632c217200fcdb6719daf3c9909529bb91789c65cd365ee7ba0dfeb0f843bc84"
+  # SHA-256: "2ea6bef7c896e9bb430380a42a2406c55c6dbbf462d1314e26d3703b377685de"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -1130,6 +1130,7 @@ data:
     {
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
+      "maxDelayTimeMills": 259200000,
       "metricsExporterType": "PROM",
       "metricsPromExporterHost": "0.0.0.0",
       "metricsPromExporterPort": 5557,
@@ -1241,7 +1242,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: be9e12bb175a26bcc7a1c4fea85638cb
+        rmq.dev/config-checksum: c704ec59003bea3d16a8f2ebe6b34f81
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1737,6 +1738,8 @@ spec:
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
         - name: RMQ_TOOLBOX_BROKER_GROUPS
           value: "rocketmq-broker=3"
+        - name: RMQ_OWN_CLUSTER
+          value: DefaultCluster
         resources:
           requests:
             cpu: 100m

@@ -7,6 +7,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"time"
@@ -16,6 +17,11 @@ import (
 )
 
 func main() {
+	go func() {
+		// The test closes stdin when it is done.
+		_, _ = io.Copy(io.Discard, os.Stdin)
+		os.Exit(0)
+	}()
 	topic := os.Args[1]
 	rocketmq.EnableSsl = false
 	os.Setenv("rocketmq.client.logRoot", os.TempDir())

@@ -35,7 +35,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 "in earlier versions, a broker with ACL rejects the other brokers in its group, so topics are \
                      missing after a failover",
             )
-            .note("ACL 1.0 on 4.9.7 also lets every user read all passwords")
+            .note("on 4.9.7, ACL 1.0 also lets every user read all passwords")
             .help("set `version: 5.5.0`, or restrict access with `networkPolicy.clients` instead"),
         );
     }

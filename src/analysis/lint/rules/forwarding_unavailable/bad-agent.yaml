@@ -1,6 +1,5 @@
 agent:
-  # rmq:ignore RMQ417 our platform allows no Java agents
-  enabled: false
+  enabled: false  # RMQ417
 broker:
   rollout:
     forward: true  # RMQ418

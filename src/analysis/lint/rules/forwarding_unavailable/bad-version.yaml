@@ -1,4 +1,4 @@
-version: 5.3.3
+version: 5.3.1  # RMQ405 RMQ019 RMQ607
 broker:
   rollout:
     forward: true  # RMQ418

@@ -18,14 +18,17 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(forward) = cluster.requested_forwarding() else { return };
     let needed_replicas = if *cluster.brokers.acknowledge == Acknowledge::OneCopy { 2 } else { 3 };
     let (finding, remedy) = if *cluster.mode != Mode::Controller {
-        let message = msg!("`broker.rollout.forward` needs controllers, and `mode: {}` has none", cluster.mode.as_str());
+        let message =
+            msg!("`broker.rollout.forward` needs controllers, and `mode: {}` has none", cluster.mode.as_str());
         (forward.error(CODE, message), "mode: controller".to_owned())
     } else if !cluster.has_agent() {
         let message = msg!("`broker.rollout.forward` needs the agent, but `agent.enabled` is false");
         (forward.error(CODE, message), "agent.enabled: true".to_owned())
     } else if !cluster.forwards() {
-        let message =
-            msg!("forwarding is not tested with RocketMQ {}, so the brokers run without it", cluster.version.to_string());
+        let message = msg!(
+            "forwarding is not tested with RocketMQ {}, so the brokers run without it",
+            cluster.version.to_string()
+        );
         (forward.warning(CODE, message), "version: 5.5.0".to_owned())
     } else if *cluster.brokers.replicas < needed_replicas {
         let message = msg!("forwarding cannot hide a restart: too few brokers remain to accept messages");

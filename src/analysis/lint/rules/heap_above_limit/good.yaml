@@ -2,5 +2,7 @@ broker:
   jvm:
     heap: 4Gi
   resources:
+    requests:
+      memory: 6Gi
     limits:
       memory: 8Gi

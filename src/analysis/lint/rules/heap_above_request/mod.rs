@@ -20,13 +20,21 @@ pub(super) const RULE: Rule = Rule {
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for process in cluster.processes() {
         let (Some(jvm), resources) = (&process.memory.jvm, &process.memory.resources) else { continue };
-        let Some(request) = resources.requests.get("memory").filter(|request| request.units() < *jvm.heap) else { continue };
+        let Some(request) = resources.requests.get("memory").filter(|request| request.units() < *jvm.heap) else {
+            continue;
+        };
         // `heap-above-limit` reports this first, and the suggested request would exceed the limit.
         if resources.limits.get("memory").is_some_and(|limit| limit.units() < expected_usage(jvm)) {
             continue;
         }
-        let message = msg!("`{}` is {}, but the container requests only {}", jvm.heap.field, format_size(*jvm.heap), request.value);
-        let finding = if jvm.heap.location.is_some() { jvm.heap.warning(CODE, message) } else { request.warning(CODE, message) };
+        let message = msg!(
+            "`{}` is {}, but the container requests only {}",
+            jvm.heap.field,
+            format_size(*jvm.heap),
+            request.value
+        );
+        let finding =
+            if jvm.heap.location.is_some() { jvm.heap.warning(CODE, message) } else { request.warning(CODE, message) };
         diagnostics.push(
             finding
                 .note("the Pod may be scheduled on a node without enough memory, and is then evicted first")

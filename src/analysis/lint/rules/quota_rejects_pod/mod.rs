@@ -12,10 +12,12 @@ use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 125, name: "quota-rejects-pod" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_quotas)], suppresses: &[] };
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_quotas)], suppresses: &[] };
 
 /// The fields of `resources` that a quota can require, as (section, resource).
-const AMOUNTS: [(&str, &str); 4] = [("requests", "cpu"), ("requests", "memory"), ("limits", "cpu"), ("limits", "memory")];
+const AMOUNTS: [(&str, &str); 4] =
+    [("requests", "cpu"), ("requests", "memory"), ("limits", "cpu"), ("limits", "memory")];
 
 fn check_quotas(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let required = required_amounts(context);
@@ -27,12 +29,22 @@ fn check_quotas(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         let (Some(amounts), Some((_, pod))) = (amounts, PodSpec::find(object.node)) else { continue };
         for container in pod.node().items("initContainers").iter().chain(pod.node().items("containers")) {
             // A request defaults to the limit.
-            let is_set = |section, name| container.get("resources").is_some_and(|set| has_any(set, &[section, "limits"], name));
-            let missing: Vec<String> = amounts.iter().filter(|(section, name)| !is_set(*section, *name)).map(|(section, name)| format!("{section}.{name}")).collect();
+            let is_set =
+                |section, name| container.get("resources").is_some_and(|set| has_any(set, &[section, "limits"], name));
+            let missing: Vec<String> = amounts
+                .iter()
+                .filter(|(section, name)| !is_set(*section, *name))
+                .map(|(section, name)| format!("{section}.{name}"))
+                .collect();
             if !missing.is_empty() {
-                let message = msg!("a ResourceQuota rejects this Pod: the container does not set {}", missing.join(", "));
+                let message =
+                    msg!("a ResourceQuota rejects this Pod: the container does not set {}", missing.join(", "));
                 let help = "add a LimitRange, or set them; values have `resources`, `broker.coordinator.resources` and `initResources`";
-                findings.push(Diagnostic::warning(CODE, message).at(container.get("name").and_then(|name| name.location)).help(help));
+                findings.push(
+                    Diagnostic::warning(CODE, message)
+                        .at(container.get("name").and_then(|name| name.location))
+                        .help(help),
+                );
             }
         }
     }
@@ -43,15 +55,22 @@ fn required_amounts(context: &LintContext<'_>) -> BTreeMap<Option<String>, BTree
     let (mut required, mut supplied) = (BTreeMap::<_, BTreeSet<_>>::new(), Vec::new());
     for object in context.objects() {
         let Some(spec) = object.node.get("spec") else { continue };
-        let is_quota = object.identity.is_kind("", "ResourceQuota") && spec.get("scopes").or(spec.get("scopeSelector")).is_none();
+        let is_quota =
+            object.identity.is_kind("", "ResourceQuota") && spec.get("scopes").or(spec.get("scopeSelector")).is_none();
         let ranges = if object.identity.is_kind("", "LimitRange") { spec.items("limits") } else { &[] };
         for (section, name) in AMOUNTS {
             let is_request = section == "requests";
-            if is_quota && (has_any(spec, &["hard"], &format!("{section}.{name}")) || (is_request && has_any(spec, &["hard"], name))) {
+            if is_quota
+                && (has_any(spec, &["hard"], &format!("{section}.{name}"))
+                    || (is_request && has_any(spec, &["hard"], name)))
+            {
                 required.entry(object.identity.namespace.clone()).or_default().insert((section, name));
             }
-            let sources: &[&str] = if is_request { &["default", "max", "defaultRequest", "min"] } else { &["default", "max"] };
-            if ranges.iter().any(|range| range.get("type").and_then(Node::as_str) == Some("Container") && has_any(range, sources, name)) {
+            let sources: &[&str] =
+                if is_request { &["default", "max", "defaultRequest", "min"] } else { &["default", "max"] };
+            if ranges.iter().any(|range| {
+                range.get("type").and_then(Node::as_str) == Some("Container") && has_any(range, sources, name)
+            }) {
                 supplied.push((object.identity.namespace.clone(), (section, name)));
             }
         }

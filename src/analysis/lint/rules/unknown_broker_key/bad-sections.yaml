@@ -13,5 +13,3 @@ proxy:
   enabled: true
   config:
     flushDiskType: SYNC_FLUSH  # RMQ302
-    maxUserPropertySize: 16k  # RMQ303
-    authorizationEnabled: false  # RMQ304

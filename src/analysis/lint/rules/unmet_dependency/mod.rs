@@ -32,12 +32,18 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         for entry in cluster.config_entries(file) {
             let Some(key) = section_key(cluster.keys.table, file, &entry.key) else { continue };
             let finding = match key.dependency() {
-                _ if entry.value.is_empty() || is_derived_key(key.name) || source_field(file, key.name).is_some() => None,
+                _ if entry.value.is_empty() || is_derived_key(key.name) || source_field(file, key.name).is_some() => {
+                    None
+                }
                 _ if key.class == ConfigClass::TieredStoreConfig && std::mem::take(&mut is_missing_plug_in) => {
-                    let warning = entry.key.warning(CODE, msg!("`{}` has no effect without the tiered storage plug-in", key.name));
+                    let warning = entry
+                        .key
+                        .warning(CODE, msg!("`{}` has no effect without the tiered storage plug-in", key.name));
                     Some(warning.help(msg!("set `messageStorePlugIn: {}`", TIERED_PLUG_IN)))
                 }
-                Some(Dependency::Class) => entry.value.split(',').find_map(|class| check_class(cluster, &entry, class.trim())),
+                Some(Dependency::Class) => {
+                    entry.value.split(',').find_map(|class| check_class(cluster, &entry, class.trim()))
+                }
                 Some(path) => check_path(cluster, file, &entry, path),
                 None => None,
             };
@@ -75,7 +81,9 @@ fn check_path(cluster: &Cluster, file: ConfigFile, entry: &ConfigEntry, kind: De
         _ => return None,
     };
     let help = match file {
-        ConfigFile::NameServer if kind == Dependency::DataPath => msg!("remove the key, and set `namesrv.persistence.enabled: true`"),
+        ConfigFile::NameServer if kind == Dependency::DataPath => {
+            msg!("remove the key, and set `namesrv.persistence.enabled: true`")
+        }
         _ => {
             let store = cluster.groups.first().map_or(naming::STORE_DIR, |group| &group.store_path);
             let directory = if kind == Dependency::DataPath { store } else { "/tmp" };
@@ -119,6 +127,8 @@ fn check_kv_config(cluster: &Cluster) -> Option<Diagnostic> {
     let features = [(ConfigFile::Broker, "enableLmq"), (ConfigFile::NameServer, "orderMessageEnable")];
     let mut entries = features.into_iter().filter_map(|(file, key)| cluster.config_entry(file, key));
     let entry = entries.find(|entry| entry.value.eq_ignore_ascii_case("true"))?;
-    let warning = entry.key.warning(CODE, "a rollout erases the name servers' KV config, which RocketMQ MQTT and ordered topics use");
+    let warning = entry
+        .key
+        .warning(CODE, "a rollout erases the name servers' KV config, which RocketMQ MQTT and ordered topics use");
     Some(warning.help(msg!("set `{}`", "namesrv.persistence.enabled: true")))
 }

@@ -17,9 +17,13 @@ pub(super) fn storage_at(cluster: &Cluster, file: ConfigFile, path: &str) -> Opt
     let name_servers = &cluster.name_servers.process;
     let has_store = cluster.has_embedded_controllers() || cluster.resolved().namesrv_persistence.is_some();
     let (process, mut stores) = match file {
-        ConfigFile::Broker => (&cluster.brokers.process, cluster.groups.iter().map(|group| Some(group.store_path.as_str())).collect()),
+        ConfigFile::Broker => {
+            (&cluster.brokers.process, cluster.groups.iter().map(|group| Some(group.store_path.as_str())).collect())
+        }
         ConfigFile::NameServer => (name_servers, vec![has_store.then_some(naming::STORE_DIR)]),
-        ConfigFile::Controller => (cluster.controllers.as_ref()?.process.as_ref().unwrap_or(name_servers), vec![Some(naming::STORE_DIR)]),
+        ConfigFile::Controller => {
+            (cluster.controllers.as_ref()?.process.as_ref().unwrap_or(name_servers), vec![Some(naming::STORE_DIR)])
+        }
         ConfigFile::Proxy => (&cluster.proxies.as_ref()?.process, vec![None]),
     };
     stores.dedup();
@@ -50,7 +54,9 @@ fn storage_of(mount: &Node, volumes: &[Node]) -> Storage {
         return Storage::ReadOnly;
     }
     match (source.map(|source| source.key.as_str()), name) {
-        (Some("configMap" | "secret" | "projected" | "downwardAPI" | "image"), _) | (None, Some("config")) => Storage::ReadOnly,
+        (Some("configMap" | "secret" | "projected" | "downwardAPI" | "image"), _) | (None, Some("config")) => {
+            Storage::ReadOnly
+        }
         (Some("emptyDir" | "ephemeral") | None, _) if name != Some("store") => Storage::Temporary,
         _ => Storage::Persistent,
     }

@@ -24,9 +24,20 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for (size, class) in &cluster.resolved().provisioned {
         let Some((_, minimum)) = MINIMUM_SIZES.iter().find(|(part, _)| class.contains(part)) else { continue };
         if size.units() < minimum * GIB {
-            let message = msg!("`{}` is {}, but StorageClass `{}` may provision no disk below {}Gi", size.field, size.value, class.value, minimum);
-            let finding = if size.location.is_some() { size.warning(CODE, message) } else { class.warning(CODE, message) };
-            let help = msg!("for a new cluster, set `{}: {}Gi`; PVCs that are already bound need no change", size.field, minimum);
+            let message = msg!(
+                "`{}` is {}, but StorageClass `{}` may provision no disk below {}Gi",
+                size.field,
+                size.value,
+                class.value,
+                minimum
+            );
+            let finding =
+                if size.location.is_some() { size.warning(CODE, message) } else { class.warning(CODE, message) };
+            let help = msg!(
+                "for a new cluster, set `{}: {}Gi`; PVCs that are already bound need no change",
+                size.field,
+                minimum
+            );
             diagnostics.push(finding.note("the Pods would stay Pending").help(help));
         }
     }

@@ -39,11 +39,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         &["-f", "examples/host-network.yaml"],
         &["-f", "examples/load-balancers.yaml"],
     ] {
-        for pod in pods(testbed, &[arguments, &["-f", &limits]].concat())? {
+        for pod in pods(testbed, &[arguments, &["-f", &limits]].concat(), admitted)? {
             testbed.client().create(&pod)?;
             admitted += 1;
         }
-        for pod in pods(testbed, arguments)? {
+        for pod in pods(testbed, arguments, admitted)? {
             let result = testbed.client().create(&pod);
             ensure!(result.is_err_and(|error| format!("{error:#}").contains("must specify")), "admitted: {pod}");
         }
@@ -54,7 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Applies the `ServiceAccounts`, and returns a Pod for each workload. The Pods are never scheduled.
-fn pods(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
+fn pods(testbed: &Testbed, arguments: &[&str], first_number: usize) -> Result<Vec<Value>> {
     let mut pods = Vec::new();
     for object in manifest::render(&testbed.tools, "rocketmq", NAMESPACE, arguments)? {
         if object["kind"] == "ServiceAccount" {
@@ -67,7 +67,7 @@ fn pods(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
         {
             volumes.extend(claims.iter().map(|claim| json!({"name": claim["metadata"]["name"], "emptyDir": {}})));
         }
-        let metadata = json!({"generateName": object["metadata"]["name"], "namespace": NAMESPACE});
+        let metadata = json!({"name": format!("pod-{}", first_number + pods.len()), "namespace": NAMESPACE});
         pods.push(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}));
     }
     ensure!(!pods.is_empty(), "{arguments:?} renders no workload");

@@ -50,7 +50,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         status::expect_healthy(release, measured)?;
     }
     let restart_counts = faults::pod_restart_counts(&host);
-    let mut traffic = Traffic::start(&host, GUEST_GROUP, &ClientKind::InCluster)?;
+    let mut traffic = Traffic::connect_to_topic(&host, "invoices", &ClientKind::InCluster)?.start_workload()?;
     traffic.await_acknowledgements()?;
     traffic.record_fault("the second cluster's master is killed")?;
     let master = host.with_admin_client(|cluster| cluster.wait_for_master(GUEST_GROUP, None, TIMEOUT))?;
