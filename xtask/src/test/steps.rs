@@ -100,7 +100,7 @@ pub const STEPS: &[Step] = &[
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
     step("clients", Prove, "every program that `rmq client` prints compiles", &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm], clients::run),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
-    step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, ACL, a network partition and an upgrade", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
+    step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, ACL, forwarding and an upgrade", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: the getting-started page, `--live`, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
     step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),
