@@ -106,6 +106,9 @@ fn a_second_master_in_a_group_is_reported() {
     };
     // The ID 0 marks a second master. The ID -1 marks a DLedger candidate, which is not a master.
     assert_check(&with_id("0"), MULTIPLE_MASTERS, Failed, "the controllers elected `127.0.0.1:29911`");
+    for help in report(&with_id("0")).lines().filter(|line| line.contains("restart")) {
+        assert!(help.contains("copy its store"), "{help}");
+    }
     assert_check(&with_id("-1"), MULTIPLE_MASTERS, Passed, "");
     assert_check(
         &mutated(&healthy(), |snapshot| fail_broker(snapshot, REPLICA, "timeout")),
@@ -214,4 +217,21 @@ fn a_send_delay_is_reported_only_if_both_samples_show_it() {
     assert_check(&momentary, SEND_QUEUE_WAITING, Passed, "");
     let one_sample = mutated(&waiting, |snapshot| remove(&mut snapshot["brokers"][MASTER], "laterStats"));
     assert_check(&one_sample, SEND_QUEUE_WAITING, Unknown, "RMQ807");
+}
+#[test]
+fn a_replica_that_is_ahead_must_keep_its_store() {
+    let emptied = mutated(&healthy(), |snapshot| {
+        set_stat(snapshot, MASTER, "commitLogMaxOffset", "0");
+        set_stat(snapshot, REPLICA, "commitLogMaxOffset", "4096");
+    });
+    assert_check(&emptied, REPLICA_OUT_OF_SYNC, Failed, "ahead of its master");
+    assert_check(&emptied, REPLICA_OUT_OF_SYNC, Failed, "copy its store before you restart it");
+}
+
+#[test]
+fn a_hung_disk_blocks_producers() {
+    for (millis, verdict) in [("600", "Degraded: producers can send"), ("90000", "Unavailable")] {
+        let snapshot = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, "pageCacheLockTimeMills", millis));
+        assert_check(&snapshot, SEND_QUEUE_WAITING, Failed, verdict);
+    }
 }

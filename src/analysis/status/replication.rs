@@ -15,6 +15,10 @@ pub(super) enum ReplicaState {
     InSync,
     /// The replica lacks this many bytes of the master's commit log.
     Behind(u64),
+    /// The replica has this many bytes more than the master, which has therefore lost messages.
+    Ahead(u64),
+    /// The broker also acts as master, so its commit log may differ at any length.
+    SecondMaster,
     /// The controllers do not count the replica as in sync, although no lag is known.
     Excluded,
     /// The DLedger peer has the broker ID -1: it follows no leader.
@@ -96,6 +100,12 @@ fn replica_state(
     if topology.is_broker_down(address) {
         return ReplicaState::Down;
     }
+    if replica.is_some_and(|replica| replica.is_master() == Some(true)) {
+        return ReplicaState::SecondMaster;
+    }
+    if let Some(bytes) = replica.and_then(|replica| bytes_ahead(master, replica)) {
+        return ReplicaState::Ahead(bytes);
+    }
     // A DLedger peer has the broker ID -1 while it follows no leader.
     let has_no_leader =
         |peer: &Broker| peer.is_enabled("enableDLegerCommitLog") && peer.setting("brokerId") == Some("-1");
@@ -121,6 +131,13 @@ fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
     let latest_master_offset = master.stat(OFFSET_KEY)?.max(earlier_master_offset);
     // With only one sample, the replica may just not have had time to catch up.
     replica.later_stats.is_some().then_some(ReplicaState::Behind(latest_master_offset - replica_offset))
+}
+
+/// The brokers are sampled at different times, so only a replica whose offset stands still can count as ahead.
+fn bytes_ahead(master: &Broker, replica: &Broker) -> Option<u64> {
+    let first = replica.stats.as_ref()?.number(OFFSET_KEY)?;
+    let replica_offset = replica.later_stats.as_ref()?.number(OFFSET_KEY).filter(|second| *second == first)?;
+    replica_offset.checked_sub(master.later_stats.as_ref()?.number(OFFSET_KEY)?).filter(|bytes| *bytes > 0)
 }
 
 /// Returns the size of the master's Raft group, or 0 if it does not use DLedger.

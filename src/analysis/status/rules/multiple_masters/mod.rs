@@ -30,10 +30,20 @@ fn multiple_masters_finding(topology: &Topology<'_>, group: &Group<'_>) -> Diagn
     let masters = list(names.iter().map(String::as_str));
     let message = msg!("broker group `{}` has {} masters: {}", printable(group.name), names.len(), masters);
     let finding = Diagnostic::error(CODE, message).note(msg!("messages sent to the wrong master can be lost"));
-    match group.sync_state.and_then(|state| state.master.as_deref()) {
-        Some(elected) => finding
+    let finding = finding.note(msg!(
+        "a master that rejoins as a replica deletes the messages that only it has, even if its log is shorter"
+    ));
+    if let Some(elected) = group.sync_state.and_then(|state| state.master.as_deref()) {
+        finding
             .note(msg!("the controllers elected `{}`", topology.name(elected)))
-            .help(msg!("restart the broker that the controllers did not elect")),
-        None => finding.help(msg!("give each broker group its own `brokerName`, and only one broker the `brokerId` 0")),
+            .help(msg!("stop writes to the other master and copy its store, before you restart or reconnect it"))
+    } else if group.masters.iter().all(|master| master.is_enabled("enableDLegerCommitLog")) {
+        finding.help(msg!(
+            "check again, because an election may be under way; then check the connections between the peers"
+        ))
+    } else if group.masters.iter().any(|master| master.config.is_none() || master.is_enabled("enableControllerMode")) {
+        finding.help(msg!("the elected master is unknown: copy the store of each master before you restart any"))
+    } else {
+        finding.help(msg!("give each master its own `brokerName`, which keeps the messages of both"))
     }
 }

@@ -67,12 +67,15 @@ fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut O
 /// Warns about the replica `name` if its state is known and is not in sync.
 fn check_replica(name: &str, state: ReplicaState, outcome: &mut Outcome) {
     let catch_up = || msg!("check again in a minute; if it is not catching up, read its log and restart it");
+    let keep_store = msg!("copy its store before you restart it: it may hold the only copy of some messages");
     let (message, help) = match state {
         ReplicaState::InSync => return outcome.pass(),
         ReplicaState::Unknown => {
             return outcome.unknown(msg!("these brokers did not report their statistics"), Some(name));
         }
         ReplicaState::Behind(bytes) => (msg!("replica `{}` is {} behind its master", name, size(bytes)), catch_up()),
+        ReplicaState::Ahead(bytes) => (msg!("replica `{}` is {} ahead of its master", name, size(bytes)), keep_store),
+        ReplicaState::SecondMaster => (msg!("`{}` acts as a second master, and replicates nothing", name), keep_store),
         ReplicaState::Excluded => (msg!("replica `{}` is not in its group's SyncStateSet", name), catch_up()),
         ReplicaState::WithoutLeader => (msg!("replica `{}` has not joined its Raft group", name), catch_up()),
         ReplicaState::Down => (msg!("replica `{}` does not respond", name), msg!("check its Pod and its node")),

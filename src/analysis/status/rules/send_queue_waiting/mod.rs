@@ -71,6 +71,9 @@ fn check_master(name: &str, master: &Broker, outcome: &mut Outcome) {
             )
         };
         let note = msg!("after {} ms (`{}`), producers get `broker busy` errors", limit_millis, limit.key);
+        if limit.key == WRITE_WAIT.key && millis > limit_millis {
+            return outcome.report_blocked(&master.group, Diagnostic::error(CODE, message).note(note).help(help));
+        }
         return outcome.report(Diagnostic::warning(CODE, message).note(note).help(help));
     }
 }
