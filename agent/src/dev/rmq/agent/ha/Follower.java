@@ -33,7 +33,11 @@ final class Follower {
             return;
         }
         startedAt = machine.now;
-        if (machine.group.hasAcl) {
+        // A broker without an ID records the epoch, then fails, and never takes its role.
+        boolean hasId =
+                state.inSync.containsKey(broker.advertised)
+                        || state.outOfSync.containsKey(broker.advertised);
+        if (machine.group.hasAcl && hasId) {
             requests.add(Requests.roleChanged(state));
         }
         // A role change waits for the replication thread, and only a changed address wakes that

@@ -219,6 +219,16 @@ public class CoordinatorTest {
     }
 
     @Test
+    public void announcesNoRoleToABrokerWithoutAnId() {
+        setting = "authenticationEnabled=true";
+        start("10.0.0.9");
+        servers.controller(0, 1, "0", 1).status(LOCAL, "{\"master\":false}").run(3000);
+        assertTrue(servers.sent(NOTIFY_BROKER_ROLE_CHANGED).isEmpty());
+        servers.controller(0, 1, "0", 2).run(3000);
+        assertFalse(servers.sent(NOTIFY_BROKER_ROLE_CHANGED).isEmpty());
+    }
+
+    @Test
     public void fencesAStaleMasterBeforeItDemotesIt() {
         start("10.0.0.9");
         servers.controller(1, 5, "12")

@@ -16,7 +16,8 @@ import org.junit.Test;
 /** The preStop hook of b0, with forwarding and ACL. */
 public class DepartureTest {
     private static final String CONNECTED_MASTER =
-            "{\"master\":true,\"inSyncSlaveNums\":1,\"masterCommitLogMaxOffset\":7,"+"\"haConnectionInfo\":[{\"inSync\":true,\"diff\":0}]}";
+            "{\"master\":true,\"inSyncSlaveNums\":1,\"masterCommitLogMaxOffset\":7,"
+                    + "\"haConnectionInfo\":[{\"inSync\":true,\"diff\":0}]}";
 
     private final Servers servers = new Servers();
     private final RecordingRelay relay = new RecordingRelay();

@@ -90,9 +90,14 @@ final class Servers implements Actions {
 
     /** Sets the controller's view. {@code inSync} lists broker numbers, such as "02". */
     Servers controller(int master, int epoch, String inSync) {
+        return controller(master, epoch, inSync, 3);
+    }
+
+    /** Only the first {@code registered} brokers have an ID. */
+    Servers controller(int master, int epoch, String inSync, int registered) {
         StringJoiner members = new StringJoiner(",");
         StringJoiner others = new StringJoiner(",");
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < registered; i++) {
             String broker =
                     String.format("{\"brokerId\":%d,\"brokerAddress\":\"b%d:10911\"}", i + 1, i);
             (inSync.contains(String.valueOf(i)) ? members : others).add(broker);

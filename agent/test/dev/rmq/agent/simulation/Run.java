@@ -57,7 +57,9 @@ final class Run {
             faultAt = cluster.activeFaults > 0 ? Math.max(faultAt, scheduler.now) : faultAt;
             String problem = problem();
             unhealthyAt = problem != null ? scheduler.now : unhealthyAt;
-            if (scheduler.now - faultAt > RECOVERY_MS || scheduler.now > 5 * RECOVERY_MS) {
+            // A stopping master waits for up to 45 s, and then forwards for up to 65 s.
+            long limit = RECOVERY_MS + (cluster.schedule.forwards ? 110_000 : 0);
+            if (scheduler.now - faultAt > limit || scheduler.now > 5 * limit) {
                 cluster.invariants.violate(Rule.RECOVERS, String.valueOf(problem));
                 break;
             }
