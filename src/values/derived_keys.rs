@@ -65,9 +65,8 @@ pub(crate) fn section_key(table: Table, file: ConfigFile, name: &str) -> Option<
 
 /// If `rmq` derives a key of a name server, controller or proxy, returns the field that it derives the key from.
 pub(crate) fn source_field(file: ConfigFile, key: &str) -> Option<&'static str> {
-    use ConfigFile::{Broker, Controller, NameServer, Proxy};
+    use ConfigFile::{Controller, NameServer, Proxy};
     Some(match (file, key) {
-        (Broker, _) => return None,
         (NameServer | Controller, "rocketmqHome") => "image.home",
         (NameServer | Controller, "useTLS")
         | (Proxy, "tlsTestModeEnable" | "tlsCertPath" | "tlsKeyPath" | "tlsKeyPassword") => "tls",

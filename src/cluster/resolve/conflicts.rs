@@ -11,7 +11,8 @@ use crate::rocketmq::ports;
 use crate::values::ServiceType;
 
 /// Returns the error for a field that `other` contradicts.
-pub(super) fn conflict<T>(fact: &Fact<T>, other: &str, reason: Message) -> Diagnostic {
+pub(super) fn conflict<T>(fact: &Fact<T>, other: &str, reason: impl Into<Message>) -> Diagnostic {
+    let reason: Message = reason.into();
     fact.error(code::CONTRADICTION, msg!("`{}` conflicts with `{}`: {}", fact.field, other, reason))
 }
 

@@ -134,7 +134,7 @@ section! {
         "The access modes of the PVCs. Defaults to `ReadWriteOnce`. Brokers never share a volume, whatever its mode.",
         "PVC 的访问模式，默认为 `ReadWriteOnce`。无论哪种模式，Broker 之间都不共用卷。";
     "selector" selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
-        "Labels that a static PersistentVolume must have to be used for a broker.",
+        "Labels that a static volume must have to be used for a broker.",
         "静态 PersistentVolume 须带有这些标签，才会用于 Broker。";
     "existingClaim" existing_claim: String = Kind::optional_text(&format::NAME),
         "An existing PVC for the cluster's only broker. Set `size` to its capacity.",

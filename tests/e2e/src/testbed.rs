@@ -186,8 +186,10 @@ impl Testbed {
         self.client().delete(&object, &json!({}))?;
         for pod in self.kubelet.pods(name) {
             self.client().delete(&pod.object_reference(), &json!({"gracePeriodSeconds": 1}))?;
-            // A preStop hook that is already running would keep the earlier grace period.
-            pod.kill();
+            // On a simulated node, a preStop hook that is already running would keep the earlier grace period.
+            if self.node_mode() == NodeMode::Simulated {
+                pod.kill();
+            }
         }
         for service in self.client().list("v1", "Service", Some(name))? {
             let metadata = json!({"name": service["metadata"]["name"], "namespace": name});

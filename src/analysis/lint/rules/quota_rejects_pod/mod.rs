@@ -1,4 +1,4 @@
-//! A container without a request or limit that its namespace's ResourceQuota counts.
+//! A container without a request or limit that its namespace's `ResourceQuota` counts.
 //!
 //! Sources:
 //! - Kubernetes documentation, "Resource Quotas" and "Limit Ranges".
@@ -50,7 +50,7 @@ fn check_quotas(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
-/// Returns the amounts that a quota counts and no LimitRange supplies, by namespace. Scoped quotas are not evaluated.
+/// Returns the amounts that a quota counts and no `LimitRange` supplies, by namespace. Ignores scoped quotas.
 fn required_amounts(context: &LintContext<'_>) -> BTreeMap<Option<String>, BTreeSet<(&'static str, &'static str)>> {
     let (mut required, mut supplied) = (BTreeMap::<_, BTreeSet<_>>::new(), Vec::new());
     for object in context.objects() {

@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 
 use super::{MESSAGE_COUNT, TIMEOUT, ensure_stored, send_messages};
 use crate::manifest::small_values_path;
-use crate::process::EXIT_SUCCESS;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::report::measured::Measurements;
 use crate::scenario::accounts::add_password_secrets;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
@@ -40,7 +40,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&original, measured)?;
     let [name, password] = USER;
     mqadmin(&guide, &format!("createUser -c DefaultCluster -u {name} -p {password} -t Super"))?;
-    mqadmin(&guide, &format!("updateTopic -c DefaultCluster -t {TOPIC}"))?;
+    // On a busy machine, `mqadmin` can time out, and still exits with 0.
+    wait_for("topic", TIMEOUT, || {
+        Ok(mqadmin(&guide, &format!("updateTopic -c DefaultCluster -t {TOPIC}"))?.contains("success").then_some(()))
+    })?;
     let traffic = Traffic::connect_to_topic(&original, TOPIC, &ClientKind::direct_user(&original, USER))?;
     let journal = send_messages(&traffic)?;
     traffic.await_consumed(MESSAGE_COUNT)?;
