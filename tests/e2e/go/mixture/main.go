@@ -187,6 +187,8 @@ func (k *kind) countLost() int {
 
 func main() {
 	rlog.SetLogLevel("warn")
+	// The library panics after it has reported the timeout of an asynchronous send.
+	primitive.PanicHandler = func(cause any) { log.Print("panic: ", cause) }
 	running, stop := context.WithCancel(context.Background())
 	kinds := map[string]*kind{}
 	topics := strings.Split(os.Args[1], ",")
