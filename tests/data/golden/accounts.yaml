@@ -652,7 +652,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1dce147d61cd8c16769439380dd66655dbea43e69fab6e155e781a12b500dabb"
+  # SHA-256: "195cd855820474576ba55c4f40412d402d15bd3cf868b817c4078a3c0db0cf78"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

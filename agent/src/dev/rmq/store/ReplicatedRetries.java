@@ -7,7 +7,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
 /**
- * Makes retries and dead letters wait for replication, like other messages.
+ * Makes retries, dead letters and due delayed messages wait for replication, like other messages.
  *
  * <p>RocketMQ confirms them at once, even on a fenced master. The consumer then commits its offset,
  * and a failover loses the message.
@@ -33,6 +33,11 @@ final class ReplicatedRetries implements PutMessageHook {
                 || topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX)
                         && (message.getDelayTimeLevel() > 0
                                 || !config.isEnableScheduleAsyncDeliver())) {
+            message.setWaitStoreMsgOK(true);
+        }
+        // Replicas copy the progress of each delay level, so it must not pass a message they lack.
+        if (!config.isEnableScheduleAsyncDeliver()
+                && Thread.currentThread().getName().startsWith("ScheduleMessageTimerThread_")) {
             message.setWaitStoreMsgOK(true);
         }
         return null;
