@@ -66,7 +66,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- $domain := printf "%s-namesrv-headless.%s.svc.%s" $name $namespace $values.dns.clusterDomain -}}
 {{- $addresses = printf "%s-namesrv-%d.%s:%d" $name $ordinal $domain (int $values.namesrv.port) | append $addresses -}}
 {{- end -}}
-{{- join ";" $addresses -}}
+{{- $addresses | default $values.namesrv.join | join ";" -}}
 {{- end -}}
 
 {{/* hostAliases for a Pod that connects to brokers, as JSON under `items`. Argument: a list of the name and the merged values. */}}

@@ -182,7 +182,7 @@ fn render_command(program: &Path, version: &str) -> Command {
     }
     // DLedger is the only example mode that RocketMQ 4 supports.
     if version.starts_with("4.") {
-        rmq.args(["--set", "mode=dledger"]);
+        rmq.args(["--set", "mode=dledger,broker.rollout.forward=false"]);
     }
     rmq
 }

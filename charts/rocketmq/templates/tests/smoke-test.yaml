@@ -41,9 +41,15 @@
 {{- if $java -}}
 {{- $env = append $env (dict "name" "JAVA_TOOL_OPTIONS" "value" (join " " $java)) -}}
 {{- end -}}
+{{- $script := .Files.Get "files/smoke-test.sh" -}}
+{{- if eq (int $values.namesrv.replicas) 0 -}}
+{{- $script = replace "topic=rmq-smoke-test" (printf "topic=rmq-smoke-test-%s" $name) $script -}}
+{{- end -}}
 {{- $account := dict "first" list "mounts" list "volumes" list -}}
 {{- if include "rmq.isOn" $values.acl.enabled -}}
 {{- $items := list (dict "key" "username" "path" "admin/username") (dict "key" "password" "path" "admin/password") -}}
+{{- $init := dict "requests" (dict "cpu" "10m" "memory" "32Mi") "limits" (dict "memory" "64Mi") -}}
+{{- $init = mergeOverwrite $init (include "rmq.resources" $values.initResources | fromJson) -}}
 {{- $account = dict
   "first" (list (dict
     "name" "credentials"
@@ -52,7 +58,7 @@
     "command" (list "bash" "-c")
     "args" (list (.Files.Get "files/credentials.sh"))
     "env" (list (dict "name" "POD_NAME" "valueFrom" (dict "fieldRef" (dict "fieldPath" "metadata.name"))))
-    "resources" (dict "requests" (dict "cpu" "10m" "memory" "32Mi") "limits" (dict "memory" "64Mi"))
+    "resources" $init
     "securityContext" (dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")))
     "volumeMounts" (list
       (dict "name" "secrets" "mountPath" "/secrets" "readOnly" true)
@@ -135,7 +141,7 @@ spec:
         - "-c"
         args:
         - |
-          {{- .Files.Get "files/smoke-test.sh" | nindent 10 }}
+          {{- $script | nindent 10 }}
         env:
           {{- concat $env $test.extraEnv | toYaml | nindent 10 }}
         {{- with include "rmq.resources" $test.resources | fromJson }}
