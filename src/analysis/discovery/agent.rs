@@ -35,3 +35,8 @@ pub(crate) fn disabled_tasks(argument: &str) -> Vec<&'static str> {
     tasks.retain(|task| argument.split([' ', '=', ',']).any(|word| word == *task) != argument.starts_with("--tasks="));
     tasks
 }
+
+/// Removes the `forward` flag from the agent's JVM option. Returns `None` if the option lacks it.
+pub(crate) fn strip_forwarding(option: &str) -> Option<&str> {
+    option.strip_suffix(",forward")
+}

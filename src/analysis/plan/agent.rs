@@ -155,7 +155,7 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
         ["args", option] if agent::jvm_option(option).is_some() => {
             let old = change.old.as_str()?.strip_prefix(option)?;
             let new = change.new.as_str()?.strip_prefix(option)?;
-            let [old_base, new_base] = [old, new].map(|value| value.strip_suffix(",forward").unwrap_or(value));
+            let [old_base, new_base] = [old, new].map(|value| agent::strip_forwarding(value).unwrap_or(value));
             let are_known = [old_base, new_base].iter().all(|base| matches!(*base, "=broker" | "=broker,election"));
             if !are_known || (old_base != new_base && has_election(&pair.old) == has_election(&pair.new)) {
                 return None;

@@ -11,14 +11,17 @@ const RESTART_SECONDS: u32 = 30;
 /// A rolling update typically stops a master twice, and each forwards requests for about a minute.
 const FORWARDING_SECONDS: u32 = 120;
 
+/// The shortest grace period with which forwarding was tested. The preStop hook alone can take 135 s.
+const GRACE_PERIOD_SECONDS: u32 = 210;
+
 /// Returns true if the workload's brokers forward requests, and their grace period lets them finish.
 pub(super) fn is_effective(resource: &ObjectVersion<'_>) -> bool {
     let pod = resource.value.pod_spec();
-    let has_time = json::to_u32(pod.at("terminationGracePeriodSeconds")).is_some_and(|seconds| seconds >= 120);
+    let has_time = json::to_u32(pod.at("terminationGracePeriodSeconds")).is_some_and(|seconds| seconds >= GRACE_PERIOD_SECONDS);
     has_time
         && pod.items("containers").iter().any(|container| {
             let mut arguments = container.items("args").iter().filter_map(|argument| argument.as_str());
-            arguments.any(|argument| agent::jvm_option(argument).is_some() && argument.ends_with(",forward"))
+            arguments.any(|argument| agent::jvm_option(argument).is_some() && agent::strip_forwarding(argument).is_some())
                 && container.items("lifecycle.preStop.exec.command").iter().any(|word| word == "hand-over")
         })
 }

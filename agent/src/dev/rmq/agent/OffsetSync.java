@@ -2,6 +2,7 @@ package dev.rmq.agent;
 
 import dev.rmq.agent.ha.Group;
 import dev.rmq.agent.ha.Member;
+import dev.rmq.agent.ha.Relay;
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
@@ -135,6 +136,7 @@ final class OffsetSync {
                                 .with("topic", names[0])
                                 .with("consumerGroup", names[1])
                                 .with("queueId", queue.getKey())
+                                .with(Relay.OFFSET_COPY, "true")
                                 .with("commitOffset", queue.getValue().number(-1));
                 Response response = transport.call(group.local, update, TIMEOUT_MS);
                 if (!response.isAnswered()) {

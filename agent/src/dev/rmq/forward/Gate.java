@@ -1,5 +1,7 @@
 package dev.rmq.forward;
 
+import dev.rmq.agent.ha.Relay;
+
 import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.rocketmq.common.Pair;
@@ -8,7 +10,6 @@ import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
-import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 
 /**
@@ -81,22 +82,24 @@ final class Gate implements NettyRequestProcessor {
     @Override
     public RemotingCommand processRequest(ChannelHandlerContext context, RemotingCommand request)
             throws Exception {
-        int weight = isWrite ? 1 : 0;
-        forwarder.activeWrites.addAndGet(weight);
+        if (isWrite) {
+            forwarder.activeWrites.incrementAndGet();
+        }
         try {
-            if (!forwarder.intercepts(isWrite) || isOffsetCopy(context)) {
+            if (!forwarder.intercepts(isWrite) || isOffsetCopy(request)) {
                 return stock.processRequest(context, request);
             }
         } finally {
-            forwarder.activeWrites.addAndGet(-weight);
+            if (isWrite) {
+                forwarder.activeWrites.decrementAndGet();
+            }
         }
         return forwarder.enqueue(new HeldRequest(this, context, request, forwarder.bytes));
     }
 
     /** The sidecar copies the master's offsets to this broker. They must not go back. */
-    private boolean isOffsetCopy(ChannelHandlerContext context) {
-        InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
+    private boolean isOffsetCopy(RemotingCommand request) {
         return code == RequestCode.UPDATE_CONSUMER_OFFSET
-                && client.getAddress().getHostAddress().equals("127.0.0.1");
+                && request.getExtFields().containsKey(Relay.OFFSET_COPY);
     }
 }

@@ -121,6 +121,19 @@ final class GuardedHaService extends AutoSwitchHAService {
                 });
     }
 
+    /** Returns true if every electable replica has the present commit log within a second. */
+    boolean awaitReplication() throws InterruptedException {
+        long epoch = store.getStateMachineVersion();
+        long offset = store.getMaxPhyOffset();
+        for (int polls = 0; polls < 100 && isMaster(); polls++) {
+            if (electable.isSafe(brokersAt(offset), 1)) {
+                return isMaster() && store.getStateMachineVersion() == epoch;
+            }
+            Thread.sleep(10);
+        }
+        return false;
+    }
+
     boolean isMaster() {
         return config.getBrokerRole() != BrokerRole.SLAVE;
     }

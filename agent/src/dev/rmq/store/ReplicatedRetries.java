@@ -35,7 +35,7 @@ final class ReplicatedRetries implements PutMessageHook {
                                 || !config.isEnableScheduleAsyncDeliver())) {
             message.setWaitStoreMsgOK(true);
         }
-        // Replicas copy the progress of each delay level, so it must not pass a message they lack.
+        // A demotion truncates the commit log, but not this broker's progress of each delay level.
         if (!config.isEnableScheduleAsyncDeliver()
                 && Thread.currentThread().getName().startsWith("ScheduleMessageTimerThread_")) {
             message.setWaitStoreMsgOK(true);

@@ -2,6 +2,9 @@ package dev.rmq.store;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
+import org.apache.rocketmq.common.Pair;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.store.CommitLog;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.FlushManager;
@@ -13,6 +16,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 
 /** Installs the replication guard in a broker that has loaded its store, but has not started it. */
 final class ReplicationGuard {
@@ -35,7 +39,16 @@ final class ReplicationGuard {
         GuardedHaService service = new GuardedHaService(broker, store);
         Object flush = failAfterDemotion(log.getFlushManager(), service);
         RouteKeeper routes = new RouteKeeper(broker, service);
+        RemotingServer server = broker.getRemotingServer();
+        RemotingServer fastServer = broker.getFastRemotingServer();
+        Pair<NettyRequestProcessor, ExecutorService> admin = server.getDefaultProcessorPair();
+        ReplicatedProgress progress =
+                new ReplicatedProgress(admin.getObject1(), service::awaitReplication);
 
+        for (int code : ReplicatedProgress.REQUESTS) {
+            server.registerProcessor(code, progress, admin.getObject2());
+            fastServer.registerProcessor(code, progress, admin.getObject2());
+        }
         broker.getBrokerOuterAPI().registerRPCHook(routes);
         store.getPutMessageHookList().add(0, new TransactionCheckStop(service));
         // A later hook replaces the topic of a delayed message.

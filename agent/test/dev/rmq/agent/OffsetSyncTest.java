@@ -85,7 +85,7 @@ public class OffsetSyncTest {
         ofMaster = "\"t@g\":{0:5,1:6,2:0},\"u@g\":{\"0\":1}";
         ofReplica = "\"t@g\":{0:5,1:9},\"u@g\":{0:1},\"gone@g\":{0:1}";
         run();
-        assertEquals(Arrays.asList("6 g 1 t", "0 g 2 t"), updates);
+        assertEquals(Arrays.asList("6 g 1 true t", "0 g 2 true t"), updates);
         assertEquals(Collections.emptyList(), log);
     }
 

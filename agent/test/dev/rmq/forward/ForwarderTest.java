@@ -8,6 +8,8 @@ import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import dev.rmq.agent.ha.Relay;
+
 import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.rocketmq.remoting.RemotingServer;
@@ -141,6 +143,17 @@ public class ForwarderTest implements LocalBroker {
     }
 
     @Test
+    public void onlyTheSidecarsOffsetsStayLocal() throws Exception {
+        forward();
+        int code = RequestCode.UPDATE_CONSUMER_OFFSET;
+        assertEquals("successor", send(code, 1).get().getRemark());
+        RemotingCommand copy = RemotingCommand.createRequestCommand(code, null);
+        copy.addExtField(Relay.OFFSET_COPY, "true");
+        copy.setBody(new byte[1]);
+        assertEquals("old", client.invoke(old.address(), copy, 30_000).get().getRemark());
+    }
+
+    @Test
     public void heldRequestsArriveUnchangedAndInOrder() throws Exception {
         assertEquals("old", send(SEND_MESSAGE, 9).get().getRemark());
         forwarder.hold();
@@ -213,13 +226,9 @@ public class ForwarderTest implements LocalBroker {
     }
 
     @Test
-    public void administrationHeartbeatsAndOffsetCopiesStayLocal() throws Exception {
+    public void administrationAndHeartbeatsStayLocal() throws Exception {
         forward();
-        int[] codes = {
-            RequestCode.UPDATE_BROKER_CONFIG,
-            RequestCode.HEART_BEAT,
-            RequestCode.UPDATE_CONSUMER_OFFSET
-        };
+        int[] codes = {RequestCode.UPDATE_BROKER_CONFIG, RequestCode.HEART_BEAT};
         for (int code : codes) {
             assertEquals("old", send(code, 1).get().getRemark());
         }

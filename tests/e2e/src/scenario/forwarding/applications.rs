@@ -16,8 +16,8 @@ use crate::scenario::message_kinds::DELIVERY_TIMEOUT;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{faults, topics};
 
-const JAVA_KINDS: [&str; 8] =
-    ["normal", "async", "batch", "ordered", "delayed", "transactional", "lite-pull", "retried"];
+const JAVA_KINDS: [&str; 9] =
+    ["normal", "async", "batch", "ordered", "delayed", "timer", "transactional", "lite-pull", "retried"];
 const GO_KINDS: [&str; 6] = ["go-normal", "go-async", "go-batch", "go-ordered", "go-delayed", "go-transactional"];
 const ROUTE_REFRESH: Duration = Duration::from_secs(30);
 

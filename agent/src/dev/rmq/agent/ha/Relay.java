@@ -12,6 +12,9 @@ public interface Relay {
     /** The system property that enables forwarding. */
     String PROPERTY = "rmq.forward";
 
+    /** Marks an offset that the sidecar copies from the master. It is never forwarded. */
+    String OFFSET_COPY = "rmqOffsetCopy";
+
     /** Empty unless forwarding is enabled and works with this broker. */
     AtomicReference<Relay> INSTALLED = new AtomicReference<>();
 
