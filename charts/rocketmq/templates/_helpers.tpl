@@ -104,3 +104,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- end -}}
 {{- toJson $resources -}}
 {{- end -}}
+
+{{- /* Converts a Kubernetes quantity to a number. */ -}}
+{{- define "rmq.amount" -}}
+{{- $unit := regexFind "[a-zA-Z]*$" . -}}
+{{- $factors := dict "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- mulf (trimSuffix $unit .) (get $factors $unit | default 1) -}}
+{{- end -}}

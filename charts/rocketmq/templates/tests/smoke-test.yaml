@@ -49,7 +49,17 @@
 {{- if include "rmq.isOn" $values.acl.enabled -}}
 {{- $items := list (dict "key" "username" "path" "admin/username") (dict "key" "password" "path" "admin/password") -}}
 {{- $init := dict "requests" (dict "cpu" "10m" "memory" "32Mi") "limits" (dict "memory" "64Mi") -}}
-{{- $init = mergeOverwrite $init (include "rmq.resources" $values.initResources | fromJson) -}}
+{{- $set := include "rmq.resources" $values.initResources | fromJson -}}
+{{- /* As in rmq, a default never contradicts a given amount. */ -}}
+{{- range $resource, $default := deepCopy $init.requests -}}
+{{- $limit := dig "limits" $resource $default $set -}}
+{{- if lt (include "rmq.amount" $limit | float64) (include "rmq.amount" $default | float64) -}}
+{{- $_ := unset $init.requests $resource -}}
+{{- end -}}
+{{- end -}}
+{{- $needed := divf (dig "requests" "memory" "0" $set | include "rmq.amount") 1048576 | ceil | int64 -}}
+{{- $_ := set $init.limits "memory" (printf "%dMi" (max 64 $needed)) -}}
+{{- $init = mergeOverwrite $init $set | include "rmq.resources" | fromJson -}}
 {{- $account = dict
   "first" (list (dict
     "name" "credentials"

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(ingress) = &cluster.resolved().proxy_ingress else { return };
-    if !ingress.class_name.contains("nginx") {
+    if !["nginx", "ingress-nginx"].contains(&ingress.class_name.as_str()) {
         diagnostics.push(
             ingress
                 .warning(CODE, "`rmq` configures gRPC only for ingress-nginx, and this Ingress may have another controller")
