@@ -65,7 +65,9 @@ mod macros;
 #[doc(inline)]
 pub use {
     analysis::plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
-    analysis::status::{BrokerGroupStatus, Check, CheckState, FailedRequests, Gap, Health, Status},
+    analysis::status::{
+        Answers, BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, FailedRequests, Gap, Health, Status,
+    },
     analysis::survival::{Assessment as SurvivalAssessment, Failure, Outcome},
     clients::addresses::{Address, addresses},
     clients::connectivity::{Answer, Connectivity},

@@ -6,6 +6,7 @@
 #   RMQ_TLS                         true or false; defaults to the setting of mqadmin
 #   RMQ_ACCESS_KEY, RMQ_SECRET_KEY  the ACL user; defaults to $ROCKETMQ_HOME/conf/tools.yml
 #   RMQ_BROKER_GROUPS               the expected brokers, as in broker-a=3,broker-b=3; the toolbox knows its own
+#   RMQ_PROXIES                     the proxies' remoting addresses; the toolbox knows its own
 
 fail() {
   echo "rmq collector: $1" >&2

@@ -45,6 +45,11 @@ impl Session {
         }
     }
 
+    /// Returns false if `--message-format` asks for findings in a format for programs.
+    pub(crate) fn prints_text(&self) -> bool {
+        self.format == MessageFormat::Text
+    }
+
     /// Prints diagnostics to stderr, sorted by location.
     pub(crate) fn emit(&self, mut diagnostics: Diagnostics) {
         diagnostics.sort();

@@ -1,6 +1,7 @@
 //! Formats the result of `rmq status` as text and as JSON.
 
 use std::collections::BTreeMap;
+use std::time::{Duration, UNIX_EPOCH};
 
 use serde::Serialize;
 
@@ -8,12 +9,17 @@ use super::addresses::format_table;
 use super::json::{self, Finding};
 use super::translator::Translator;
 use crate::analysis::status::format::{duration, list};
-use crate::analysis::status::{BrokerGroupStatus, Check, CheckState, FailedRequests, Gap, Health, Status};
+use crate::analysis::status::{
+    Answers, BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, FailedRequests, Gap, Health, Status,
+};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Message, msg};
 
 /// The number of servers whose failed requests the text lists. The JSON output lists all.
 const MAX_LISTED_FAILURES: usize = 20;
+
+/// The number of consumer groups that the text lists. The JSON output lists all.
+const MAX_LISTED_GROUPS: usize = 10;
 
 /// The number of findings that the text shows. The JSON output has all.
 #[cfg(feature = "cli")]
@@ -38,7 +44,7 @@ pub fn text(status: &Status, language: crate::i18n::Language, colour: super::tex
     paragraphs(&[overview(status, translator), findings_text, coverage(status, translator)])
 }
 
-/// Returns the verdict line and the table of broker groups.
+/// Returns the verdict line, the answers and the tables.
 pub fn overview(status: &Status, translator: Translator) -> String {
     let mut verdict = String::new();
     for sentence in &status.summary {
@@ -51,12 +57,74 @@ pub fn overview(status: &Status, translator: Translator) -> String {
     let titles = [msg!("BROKER GROUP"), msg!("MASTER"), msg!("IN SYNC"), msg!("DISK"), msg!("OLDEST MESSAGE")];
     let rows = status.broker_groups.iter().map(|group| table_row(group, translator));
     let table = format_table(titles.map(|title| translator.message(&title)), rows);
-    paragraphs(&[verdict, if status.broker_groups.is_empty() { String::new() } else { table }])
+    let table = if status.broker_groups.is_empty() { String::new() } else { table };
+    paragraphs(&[
+        verdict,
+        answers(status, translator),
+        table,
+        proxy_table(status, translator),
+        consumer_table(&status.consumer_groups, translator),
+    ])
+}
+
+fn answers(status: &Status, translator: Translator) -> String {
+    let questions = [
+        (msg!("Can producers send?"), status.answers.production),
+        (msg!("Is every message replicated?"), status.answers.replication),
+        (msg!("Are consumers keeping up?"), status.answers.consumption),
+        (msg!("Are unread messages safe from deletion?"), status.answers.retention),
+    ];
+    let rows = questions.into_iter().map(|(question, state)| {
+        let answer = match state {
+            CheckState::Passed => msg!("yes"),
+            CheckState::Failed => msg!("no"),
+            CheckState::Unknown => msg!("unknown"),
+            CheckState::NotApplicable => msg!("no: a broker group has no replica"),
+            CheckState::Ignored => msg!("unknown: a check is ignored"),
+        };
+        [translator.message(&question), translator.message(&answer)]
+    });
+    let time = match u32::try_from(status.time / 1000) {
+        Ok(seconds) => humantime::format_rfc3339_seconds(UNIX_EPOCH + Duration::from_secs(seconds.into())).to_string(),
+        Err(_) => "?".to_owned(),
+    };
+    format_table([translator.message(&msg!("Snapshot taken at")), time], rows)
+}
+
+fn proxy_table(status: &Status, translator: Translator) -> String {
+    if status.proxies.is_empty() {
+        return String::new();
+    }
+    let rows = status.proxies.iter().map(|(address, responds)| {
+        [address.clone(), translator.message(&if *responds { msg!("yes") } else { msg!("no") })]
+    });
+    format_table(["PROXY".to_owned(), translator.message(&msg!("RESPONDS"))], rows)
+}
+
+fn consumer_table(groups: &[ConsumerGroupStatus], translator: Translator) -> String {
+    if groups.is_empty() {
+        return String::new();
+    }
+    let titles =
+        [msg!("CONSUMER GROUP"), msg!("LAG"), msg!("OLDEST UNCONSUMED"), msg!("RETRIES"), msg!("DEAD LETTERS")];
+    let rows = groups.iter().take(MAX_LISTED_GROUPS).map(|group| {
+        let age = group.oldest_unconsumed_seconds.map(|seconds| translator.message(&duration(seconds)));
+        let age = if group.lag == Some(0) { "-".to_owned() } else { or_unknown(age) };
+        [group.name.clone(), or_unknown(group.lag), age, or_unknown(group.retries), or_unknown(group.dead_letters)]
+    });
+    let mut table = format_table(titles.map(|title| translator.message(&title)), rows);
+    if groups.len() > MAX_LISTED_GROUPS {
+        table += &translator.message(&msg!("`-o json` lists {} more", groups.len() - MAX_LISTED_GROUPS));
+    }
+    table
+}
+
+fn or_unknown(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| "?".to_owned(), |value| value.to_string())
 }
 
 /// Formats one broker group. `?` marks an unknown value.
 fn table_row(group: &BrokerGroupStatus, translator: Translator) -> [String; 5] {
-    let or_unknown = |value: Option<String>| value.unwrap_or_else(|| "?".to_owned());
     let masters = group.masters.as_ref().map(|masters| {
         let names = masters.join(", ");
         if masters.is_empty() {
@@ -67,7 +135,7 @@ fn table_row(group: &BrokerGroupStatus, translator: Translator) -> [String; 5] {
             names
         }
     });
-    let in_sync = msg!("{} of {}", or_unknown(group.in_sync.map(|count| count.to_string())), group.replicas);
+    let in_sync = msg!("{} of {}", or_unknown(group.in_sync), group.replicas);
     let oldest_age = group.oldest_message_seconds.map_or_else(|| "-".into(), duration);
     let age_and_retention =
         group.retention_hours.map(|hours| translator.message(&msg!("{} (retention: {} h)", oldest_age, hours)));
@@ -153,6 +221,9 @@ struct Document<'a> {
     summary: String,
     time: i64,
     broker_groups: &'a [BrokerGroupStatus],
+    answers: Answers,
+    proxies: &'a BTreeMap<String, bool>,
+    consumer_groups: &'a [ConsumerGroupStatus],
     findings: Vec<Finding<'a>>,
     checks: Vec<CheckEntry<'a>>,
     failed_requests: &'a [FailedRequests],
@@ -186,6 +257,9 @@ pub fn json(status: &Status) -> String {
         summary: status.summary.iter().map(Message::as_str).collect::<Vec<_>>().join(" "),
         time: status.time,
         broker_groups: &status.broker_groups,
+        answers: status.answers,
+        proxies: &status.proxies,
+        consumer_groups: &status.consumer_groups,
         findings: json::findings(&Sources::new(), &status.findings),
         checks: checks.collect(),
         failed_requests: &status.failed_requests,

@@ -17,11 +17,13 @@ const GRACE_PERIOD_SECONDS: u32 = 210;
 /// Returns true if the workload's brokers forward requests, and their grace period lets them finish.
 pub(super) fn is_effective(resource: &ObjectVersion<'_>) -> bool {
     let pod = resource.value.pod_spec();
-    let has_time = json::to_u32(pod.at("terminationGracePeriodSeconds")).is_some_and(|seconds| seconds >= GRACE_PERIOD_SECONDS);
+    let has_time =
+        json::to_u32(pod.at("terminationGracePeriodSeconds")).is_some_and(|seconds| seconds >= GRACE_PERIOD_SECONDS);
     has_time
         && pod.items("containers").iter().any(|container| {
             let mut arguments = container.items("args").iter().filter_map(|argument| argument.as_str());
-            arguments.any(|argument| agent::jvm_option(argument).is_some() && agent::strip_forwarding(argument).is_some())
+            arguments
+                .any(|argument| agent::jvm_option(argument).is_some() && agent::strip_forwarding(argument).is_some())
                 && container.items("lifecycle.preStop.exec.command").iter().any(|word| word == "hand-over")
         })
 }

@@ -1,4 +1,4 @@
-//! The facts that the three consumer checks share.
+//! The facts that the consumer checks share.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,8 +9,14 @@ use super::topology::Topology;
 use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::{Message, msg};
 
-/// Returns the consumer groups that a check can assess, each with its connections. Records the other groups, and any
-/// masters whose consumer offsets are missing, in `outcome`.
+/// The age from which a backlog is reported even though it moves. The collector uses the same limit.
+pub(super) const OVERDUE_SECONDS: u64 = 300;
+
+/// The number of lagging queues that the collector lists for each consumer group.
+const MAX_LISTED_QUEUES: usize = 16;
+
+/// Returns the consumer groups whose connections are known. Records the other groups, and any masters whose consumer
+/// offsets are missing, in `outcome`.
 pub(super) fn assessable<'a>(topology: &Topology<'a>, outcome: &mut Outcome) -> Vec<(&'a ConsumerGroup, &'a [Client])> {
     if !topology.require_brokers(outcome) {
         return Vec::new();
@@ -31,12 +37,7 @@ pub(super) fn assessable<'a>(topology: &Topology<'a>, outcome: &mut Outcome) -> 
     let mut assessable = Vec::new();
     for group in groups {
         let name = Some(group.name.as_str());
-        if group.message_model.as_deref() == Some("BROADCASTING") {
-            outcome.not_applicable(msg!("broadcasting consumers keep their own offsets"), name);
-        } else if group.consume_type.as_deref() == Some("CONSUME_POP") || group.has_unregistered_consumer {
-            outcome
-                .not_applicable(msg!("POP, gRPC and proxied consumers have no queue assignment on the brokers"), name);
-        } else if let Some(clients) = &group.clients {
+        if let Some(clients) = &group.clients {
             assessable.push((group, clients.as_slice()));
         } else {
             outcome.unknown(msg!("the clients of these consumer groups are unknown"), name);
@@ -66,6 +67,10 @@ pub(super) enum Wait {
 }
 
 impl Queue {
+    pub(super) fn is_retry(&self) -> bool {
+        self.topic.starts_with("%RETRY%")
+    }
+
     /// Returns how long the queue's oldest unconsumed message has waited, compared with `threshold_seconds`.
     pub(super) fn wait(&self, topology: &Topology<'_>, threshold_seconds: u64) -> Wait {
         let age = |time: Option<i64>| topology.age(time?);
@@ -83,7 +88,67 @@ impl Queue {
     }
 }
 
+/// Returns the queue whose oldest unconsumed message is known to have waited longest, with that time in seconds.
+pub(super) fn oldest<'a>(topology: &Topology<'_>, queues: &[&'a Queue]) -> Option<(u64, &'a Queue)> {
+    let ages = queues.iter().filter_map(|queue| Some((topology.age(queue.oldest_unconsumed?)?, *queue)));
+    ages.max_by_key(|(seconds, _)| *seconds)
+}
+
+/// The lagging queues of a consumer group.
+#[derive(Default)]
+pub(super) struct Backlog<'a> {
+    /// The queues that the group is expected to consume.
+    pub(super) queues: Vec<&'a Queue>,
+    /// The topics to which no connected client subscribes any more.
+    pub(super) unsubscribed: BTreeSet<&'a str>,
+    /// True if the group may have a backlog for which no queue is listed.
+    pub(super) is_incomplete: bool,
+}
+
 impl ConsumerGroup {
+    pub(super) fn is_broadcasting(&self) -> bool {
+        self.message_model.as_deref() == Some("BROADCASTING")
+    }
+
+    /// Returns true for POP and gRPC consumers, which share all queues.
+    pub(super) fn shares_queues(&self) -> bool {
+        self.consume_type.as_deref() == Some("CONSUME_POP") || self.has_unregistered_consumer
+    }
+
+    /// Returns the backlog by the brokers' consumer offsets, which broadcasting consumers do not use.
+    pub(super) fn backlog(&self, topology: &Topology<'_>) -> Backlog<'_> {
+        let mut backlog = Backlog::default();
+        if self.is_broadcasting() {
+            return backlog;
+        }
+        let subscribed = self.subscribed_topics();
+        for queue in self.queues.iter().filter(|queue| queue.lag > 0) {
+            let is_subscribed = subscribed.as_ref().is_none_or(|topics| topics.contains(queue.topic.as_str()));
+            if is_subscribed || queue.is_retry() || queue.has_progressed == Some(true) {
+                backlog.queues.push(queue);
+            } else {
+                backlog.unsubscribed.insert(&queue.topic);
+            }
+        }
+        let listed_lag = self.queues.iter().fold(0, |sum: i64, queue| sum.saturating_add(queue.lag));
+        let lists_all_topics =
+            topology.snapshot.revision > 0 && (1..MAX_LISTED_QUEUES).contains(&backlog.unsubscribed.len());
+        backlog.is_incomplete =
+            self.lag.is_none_or(|lag| lag > listed_lag && backlog.queues.is_empty() && !lists_all_topics);
+        backlog
+    }
+
+    /// Returns the topics of all clients; `None` if there is no client, or if one did not name its topics.
+    fn subscribed_topics(&self) -> Option<BTreeSet<&str>> {
+        let mut topics = BTreeSet::new();
+        for client in self.clients.as_ref()? {
+            let subscriptions = client.subscriptions.as_ref().filter(|subscriptions| !subscriptions.is_empty())?;
+            topics.extend(subscriptions.keys().map(String::as_str));
+            topics.extend(client.queues.iter().flatten().map(|queue| queue.topic.as_str()));
+        }
+        (!topics.is_empty() && !self.has_unregistered_consumer).then_some(topics)
+    }
+
     /// Returns the `mqadmin` command line that runs `subcommand` for this group.
     pub(super) fn mqadmin(&self, subcommand: &str) -> String {
         format!("mqadmin {subcommand} -g {}", shell_quote(&printable(&self.name)))

@@ -2,10 +2,11 @@
 //!
 //! - `read` finds the snapshot in the input, and `snapshot` defines its format.
 //! - `topology` and `replication` derive the broker groups, their masters and the state of their replicas.
-//! - `rules` has one directory for each check, and `summary` builds the verdict and the table.
+//! - `rules` has one directory for each check, `questions` combines their results, and `summary` words them.
 //!
 //! **Invariant:** a check whose facts are missing is unknown, never passed.
 
+mod broker;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod collector;
@@ -13,6 +14,7 @@ mod consumers;
 mod failures;
 pub(crate) mod format;
 mod outcome;
+mod questions;
 mod read;
 mod replication;
 mod rules;
@@ -20,10 +22,13 @@ mod snapshot;
 mod summary;
 mod topology;
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
+pub use questions::Answers;
 pub use read::MAX_SNAPSHOT_BYTES;
 pub(crate) use read::is_snapshot;
 pub use rules::CODES;
@@ -67,6 +72,12 @@ pub struct Status {
     pub time: i64,
     /// The broker groups, sorted by name.
     pub broker_groups: Vec<BrokerGroupStatus>,
+    /// The answers to the four questions.
+    pub answers: Answers,
+    /// The consumer groups that have a backlog or dead letters, with the oldest backlog first.
+    pub consumer_groups: Vec<ConsumerGroupStatus>,
+    /// Whether each proxy address responded.
+    pub proxies: BTreeMap<String, bool>,
     /// The findings, errors first.
     pub findings: Diagnostics,
     /// The result of each check, in the order of [`CODES`].
@@ -100,6 +111,23 @@ pub struct BrokerGroupStatus {
     pub oldest_message_seconds: Option<u64>,
     /// The master's `fileReservedTime`.
     pub retention_hours: Option<u64>,
+}
+
+/// The backlog of one consumer group. A field is `None` if the snapshot does not determine it.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ConsumerGroupStatus {
+    /// The group's name.
+    pub name: String,
+    /// The number of unconsumed messages, including `retries`.
+    pub lag: Option<i64>,
+    /// The age of the oldest unconsumed message; also `None` without a lag.
+    pub oldest_unconsumed_seconds: Option<u64>,
+    /// The number of retries that are due.
+    pub retries: Option<i64>,
+    /// The number of messages in the group's dead-letter topic.
+    pub dead_letters: Option<u64>,
 }
 
 /// The result of one health check, with the objects that it could not assess.
@@ -154,9 +182,13 @@ pub(crate) fn assess(name: &str, text: &str, ignored: &[Code]) -> Result<Status,
         (false, true) => Health::Unknown,
         (false, false) => Health::Healthy,
     };
+    let production = questions::Production::new(&topology, &outcomes);
     Ok(Status {
         health,
-        summary: summary::sentences(&topology, health, &outcomes, &checks),
+        summary: summary::sentences(&topology, health, &production, &outcomes, &checks),
+        answers: questions::answer(&topology, &production, &outcomes, &checks),
+        consumer_groups: summary::consumer_rows(&topology),
+        proxies: snapshot.proxies.iter().map(|proxy| (format::printable(&proxy.address), proxy.responded)).collect(),
         time: snapshot.time,
         broker_groups: topology.groups.values().map(|group| summary::row(&topology, group)).collect(),
         findings: outcome::findings(&outcomes, ignored),

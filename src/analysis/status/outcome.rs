@@ -11,7 +11,7 @@ type Gaps = BTreeMap<Message, BTreeSet<String>>;
 
 /// The result of one check.
 pub(super) struct Outcome {
-    code: Code,
+    pub(super) code: Code,
     findings: Vec<Diagnostic>,
     unknown: Gaps,
     not_applicable: Gaps,
@@ -19,6 +19,10 @@ pub(super) struct Outcome {
     has_assessed: bool,
     /// The broker groups to which producers cannot send.
     pub(super) blocked_groups: BTreeSet<String>,
+    /// True if some sends may fail, although no broker group is known to be blocked.
+    pub(super) may_affect_producers: bool,
+    /// True if the check needs a fact that the snapshot's collector could not read yet.
+    pub(super) needs_newer_snapshot: bool,
     /// The consumer groups that have a problem.
     pub(super) consumer_groups: BTreeSet<String>,
 }
@@ -32,6 +36,8 @@ impl Outcome {
             not_applicable: Gaps::new(),
             has_assessed: false,
             blocked_groups: BTreeSet::new(),
+            may_affect_producers: false,
+            needs_newer_snapshot: false,
             consumer_groups: BTreeSet::new(),
         }
     }
@@ -66,6 +72,16 @@ impl Outcome {
     /// Records that the check does not apply to `subject`, or to the whole cluster for `None`.
     pub(super) fn not_applicable(&mut self, reason: Message, subject: Option<&str>) {
         self.not_applicable.entry(reason).or_default().extend(subject.map(printable));
+    }
+
+    /// Records a fact that an older collector did not read. It leaves a question open, but keeps the exit code.
+    pub(super) fn not_collected(&mut self, reason: Message, subject: Option<&str>) {
+        self.needs_newer_snapshot = true;
+        self.not_applicable(reason, subject);
+    }
+
+    pub(super) fn lacks_facts(&self) -> bool {
+        !self.unknown.is_empty()
     }
 
     /// Converts the outcome to its public form. A warning or error takes precedence over missing facts, which take

@@ -62,7 +62,9 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     }
     // `jq --sort-keys` moves the version key away from the start.
     let with_sorted_keys = || json_objects(text).next().filter(|json| json.contains(VERSION_KEY));
-    let json = json_objects(text).find(|json| starts_with_version_key(json)).or_else(with_sorted_keys);
+    // A prompt, an escape sequence or a log timestamp can precede the snapshot on its line.
+    let mut objects = text.match_indices('{').filter_map(|(at, _)| text.get(at..));
+    let json = objects.find(|json| starts_with_version_key(json)).or_else(with_sorted_keys);
     let json = match json {
         Some(json) if !is_collector_script(text) => json,
         _ => return Err(no_snapshot_error(name, text).into()),
@@ -78,6 +80,13 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     if rest.contains(VERSION_KEY) {
         let error = Diagnostic::error(code::INVALID_SNAPSHOT, msg!("`{}` contains more than one snapshot", name));
         return Err(error.help(msg!("save each snapshot in its own file: use `>` instead of `>>`")).into());
+    }
+    if let Some(line) = find_error(rest) {
+        let message =
+            msg!("`{}` has an error message after its snapshot, which may be outdated: `{}`", name, printable(line));
+        return Err(Diagnostic::error(code::INVALID_SNAPSHOT, message)
+            .help(msg!("fix that error, and collect the snapshot again"))
+            .into());
     }
     let snapshot: Snapshot = serde_json::from_str(snapshot_json).map_err(|error| parse_error(name, &error))?;
     if snapshot.name_servers.len() > MAX_NAME_SERVERS {
@@ -119,6 +128,30 @@ fn parse_error(name: &str, error: &serde_json::Error) -> Diagnostic {
     Diagnostic::error(code::INVALID_SNAPSHOT, message).help(help)
 }
 
+/// Returns the first error message in `text`, without the prompt, escape sequence or timestamp before it.
+fn find_error(text: &str) -> Option<&str> {
+    for line in text.split(['\n', '\r']) {
+        let mut line = line.trim_start_matches('\u{feff}').trim();
+        while let Some((_, rest)) =
+            line.strip_prefix('\u{1b}').and_then(|rest| rest.split_once(|end: char| end.is_ascii_alphabetic()))
+        {
+            line = rest;
+        }
+        let after_time = line.trim_start_matches(|character: char| "0123456789TZ-+:.,[] ".contains(character));
+        // After a prompt, a path is a command, which may contain a password.
+        let after_prompt = ["$ ", "# ", "> "]
+            .map(|prompt| line.rsplit_once(prompt).map(|(_, rest)| rest).filter(|rest| !rest.starts_with('/')));
+        for start in [line, after_time].into_iter().chain(after_prompt.into_iter().flatten()) {
+            let has_prefix =
+                |prefix: &&str| start.get(..prefix.len()).is_some_and(|word| word.eq_ignore_ascii_case(prefix));
+            if ERROR_PREFIXES.iter().any(has_prefix) && start.contains(' ') {
+                return Some(start);
+            }
+        }
+    }
+    None
+}
+
 /// Returns the error for a text without a snapshot. Quotes only a line that is an error message, because other lines
 /// may be commands with passwords.
 fn no_snapshot_error(name: &str, text: &str) -> Diagnostic {
@@ -130,12 +163,7 @@ fn no_snapshot_error(name: &str, text: &str) -> Diagnostic {
         let trimmed = text.split(['\n', '\r']).map(|line| line.trim_start_matches('\u{feff}').trim());
         trimmed.filter(|line| !line.is_empty())
     };
-    let is_error = |line: &&str| {
-        let has_prefix =
-            |prefix: &&str| line.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
-        ERROR_PREFIXES.iter().any(has_prefix) && line.contains(' ')
-    };
-    if let Some(line) = lines().find(is_error) {
+    if let Some(line) = find_error(text) {
         return invalid(msg!("`{}` contains an error message instead of a snapshot: `{}`", name, printable(line)))
             .help(msg!("fix that error, and collect the snapshot again"));
     }

@@ -9,6 +9,9 @@ use crate::collect::CollectOrdered;
 /// The broker statistic that holds the end offset of the commit log, in bytes.
 const OFFSET_KEY: &str = "commitLogMaxOffset";
 
+/// RocketMQ's default for `haMaxGapNotInSync`.
+const MAX_IN_SYNC_BYTES: u64 = 256 << 20;
+
 /// The state of a broker other than the master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ReplicaState {
@@ -39,7 +42,7 @@ pub(super) struct Replication<'a> {
     pub(super) unknown: usize,
     /// The number of replicas that have all messages, but no replication connection to the master.
     pub(super) disconnected: usize,
-    /// True if the master still waits for a replica that is down, so that sends time out until it is removed.
+    /// True if the master still waits for a replica that is down or stuck, so that sends time out.
     pub(super) awaits_dead_replica: bool,
     /// The number of in-sync brokers that the master needs to acknowledge a message; `None` without its config.
     pub(super) required: Option<usize>,
@@ -64,7 +67,8 @@ impl<'a> Replication<'a> {
         let required = required_in_sync(master);
         let configured = setting_as_usize(master, "totalReplicas").max(required).max(group.declared_size).unwrap_or(1);
         let is_awaited = |(address, state): &(&str, ReplicaState)| {
-            *state == ReplicaState::Down && sync_set.as_ref().is_some_and(|set| set.contains(address))
+            !matches!(state, ReplicaState::InSync | ReplicaState::Unknown)
+                && sync_set.as_ref().is_some_and(|set| set.contains(address))
         };
         Self {
             awaits_dead_replica: master.is_enabled("allAckInSyncStateSet") && replicas.iter().any(is_awaited),
@@ -111,6 +115,12 @@ fn replica_state(
         |peer: &Broker| peer.is_enabled("enableDLegerCommitLog") && peer.setting("brokerId") == Some("-1");
     let by_offsets = replica.and_then(|replica| compare_offsets(master, replica));
     match (sync_set.map(|set| set.contains(address)), by_offsets) {
+        // The controllers learn of a stuck replica only from the master, and with a delay.
+        (Some(true), Some(behind @ ReplicaState::Behind(bytes)))
+            if bytes > MAX_IN_SYNC_BYTES || replica.is_some_and(stands_still) =>
+        {
+            behind
+        }
         (Some(true), _) => ReplicaState::InSync,
         (Some(false), Some(behind @ ReplicaState::Behind(_))) => behind,
         (Some(false), _) => ReplicaState::Excluded,
@@ -133,10 +143,13 @@ fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
     replica.later_stats.is_some().then_some(ReplicaState::Behind(latest_master_offset - replica_offset))
 }
 
+fn stands_still(broker: &Broker) -> bool {
+    broker.samples(OFFSET_KEY).is_some_and(|[first, second]| first == second)
+}
+
 /// The brokers are sampled at different times, so only a replica whose offset stands still can count as ahead.
 fn bytes_ahead(master: &Broker, replica: &Broker) -> Option<u64> {
-    let first = replica.stats.as_ref()?.number(OFFSET_KEY)?;
-    let replica_offset = replica.later_stats.as_ref()?.number(OFFSET_KEY).filter(|second| *second == first)?;
+    let replica_offset = replica.stat(OFFSET_KEY).filter(|_| stands_still(replica))?;
     replica_offset.checked_sub(master.later_stats.as_ref()?.number(OFFSET_KEY)?).filter(|bytes| *bytes > 0)
 }
 

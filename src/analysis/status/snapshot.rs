@@ -13,12 +13,17 @@ pub(super) const VERSION: u64 = 1;
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Snapshot {
+    /// 0 if the collector could not yet read proxies, dead letters, message flow and broadcasting offsets.
+    #[serde(default)]
+    pub(super) revision: u64,
     /// The collector's clock, which may differ from the brokers' clocks.
     pub(super) time: i64,
     /// The number of brokers that each broker group should have. Empty if the collector was not told.
     #[serde(default)]
     pub(super) expected_groups: BTreeMap<String, u16>,
     pub(super) name_servers: Vec<NameServer>,
+    #[serde(default)]
+    pub(super) proxies: Vec<Proxy>,
     #[serde(default)]
     pub(super) controllers: Vec<Controller>,
     #[serde(default)]
@@ -38,6 +43,13 @@ pub(super) struct NameServer {
     pub(super) address: String,
     /// The registered broker groups; `None` if the name server did not list them.
     pub(super) groups: Option<Vec<Registration>>,
+}
+
+/// A proxy, or the Service of several proxies.
+#[derive(Debug, Deserialize)]
+pub(super) struct Proxy {
+    pub(super) address: String,
+    pub(super) responded: bool,
 }
 
 /// A broker group as one name server lists it.
@@ -115,8 +127,14 @@ impl Properties {
 #[serde(rename_all = "camelCase")]
 pub(super) struct Ha {
     pub(super) is_master: Option<bool>,
-    /// A master's replication connections. Only their number is used.
-    pub(super) replicas: Option<Vec<serde::de::IgnoredAny>>,
+    /// A master's replication connections.
+    pub(super) replicas: Option<Vec<HaConnection>>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct HaConnection {
+    pub(super) in_sync: Option<bool>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -136,6 +154,21 @@ pub(super) struct ConsumerGroup {
     /// True if a consumer recently fetched messages without registering with the broker, as the clients of a proxy do.
     #[serde(default)]
     pub(super) has_unregistered_consumer: bool,
+    /// Measured only for a group with an old backlog or recent retries.
+    pub(super) flow: Option<Flow>,
+    #[serde(default)]
+    pub(super) dead_letters: u64,
+    pub(super) newest_dead_letter: Option<i64>,
+}
+
+/// The numbers of a consumer group's messages between the collector's two samples.
+#[derive(Clone, Copy, Debug, Deserialize)]
+pub(super) struct Flow {
+    pub(super) produced: i64,
+    /// The retries that became due.
+    pub(super) retried: i64,
+    /// Includes retries.
+    pub(super) consumed: i64,
 }
 
 /// The progress of a consumer group in one message queue.
@@ -153,6 +186,9 @@ pub(super) struct Queue {
     pub(super) last_consumed: Option<i64>,
     /// True if the consumer offset moved between the collector's two samples.
     pub(super) has_progressed: Option<bool>,
+    /// True if the broker has deleted the message at the consumer offset.
+    #[serde(default)]
+    pub(super) has_expired: bool,
 }
 
 /// One connection from a consumer to a master.
@@ -167,6 +203,8 @@ pub(super) struct Client {
     pub(super) subscriptions: Option<BTreeMap<String, String>>,
     /// The queues that are assigned to the client.
     pub(super) queues: Option<Vec<AssignedQueue>>,
+    /// For a broadcasting client: the number of unconsumed messages that are older than five minutes.
+    pub(super) overdue: Option<u64>,
 }
 
 /// A message queue that rebalancing has assigned to a consumer.

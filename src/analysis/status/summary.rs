@@ -1,11 +1,15 @@
-//! Builds the verdict line and the rows of the broker group table.
+//! Builds the verdict line and the rows of the tables.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use super::format::{list, printable};
 use super::outcome::Outcome;
+use super::questions::Production;
 use super::replication::Replication;
 use super::snapshot::Broker;
 use super::topology::{Group, Topology};
-use super::{BrokerGroupStatus, Check, CheckState, Health, failures};
+use super::{BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, Health, consumers, failures};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
@@ -14,6 +18,7 @@ use crate::diagnostic::{Message, msg};
 pub(super) fn sentences(
     topology: &Topology<'_>,
     health: Health,
+    production: &Production<'_>,
     outcomes: &[Outcome],
     checks: &[Check],
 ) -> Vec<Message> {
@@ -21,7 +26,7 @@ pub(super) fn sentences(
     let health_sentence = match health {
         Health::Healthy if count(CheckState::Ignored) > 0 => msg!("Healthy, apart from the ignored checks."),
         Health::Healthy => msg!("Healthy: all applicable checks passed."),
-        Health::Problem => effect_on_producers(topology, outcomes),
+        Health::Problem => effect_on_producers(topology, production),
         Health::Unknown if failures::has_kind(topology.snapshot, "denied") => {
             msg!("Unknown: the servers rejected the collector's credentials.")
         }
@@ -32,6 +37,12 @@ pub(super) fn sentences(
     };
     let reported = outcomes.iter().zip(checks).filter(|(_, check)| check.state != CheckState::Ignored);
     let consumer_sentence = match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect_set().len() {
+        0 if health == Health::Healthy
+            && count(CheckState::Ignored) == 0
+            && outcomes.iter().any(|outcome| outcome.needs_newer_snapshot) =>
+        {
+            Some(msg!("This older snapshot cannot answer every question."))
+        }
         0 => None,
         1 => Some(msg!("One consumer group has a problem.")),
         count => Some(msg!("{} consumer groups have problems.", count)),
@@ -39,40 +50,40 @@ pub(super) fn sentences(
     std::iter::once(health_sentence).chain(consumer_sentence).collect()
 }
 
-/// Describes the state of producers. Uses all checks, including ignored ones, so that the sentence stays accurate.
-fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message {
-    let blocked = outcomes.iter().flat_map(|outcome| &outcome.blocked_groups).map(String::as_str).collect_set();
-    if blocked.len() == topology.groups.len() && topology.has_routes {
-        return msg!("Unavailable: producers cannot send.");
-    }
-    if !blocked.is_empty() {
-        return msg!("Degraded: producers cannot send to {}.", list(blocked.into_iter()));
-    }
-    let may_be_affected = || msg!("Degraded: producers may be affected.");
-    let mut without_spare = Vec::new();
-    for group in topology.groups.values() {
-        let master = group.master().filter(|master| group.masters.len() == 1 && master.disk_percent().is_some());
-        let Some(master) = master else { return may_be_affected() };
-        let replication = Replication::new(topology, group, master);
-        if replication.awaits_dead_replica {
-            return may_be_affected();
+fn effect_on_producers(topology: &Topology<'_>, production: &Production<'_>) -> Message {
+    match production {
+        Production::Unavailable => msg!("Unavailable: producers cannot send."),
+        Production::Blocked(groups) => msg!("Degraded: producers cannot send to {}.", list(groups.iter().copied())),
+        Production::Uncertain => msg!("Degraded: producers may be affected."),
+        Production::Available(groups) if groups.is_empty() => msg!("Degraded: producers can send."),
+        Production::Available(_) if topology.groups.len() == 1 => {
+            msg!("Degraded: producers can send, but one more broker failure stops them.")
         }
-        let has_enough_replicas = replication.required.is_some_and(|required| replication.in_sync >= required);
-        if replication.has_no_spare() {
-            without_spare.push(group.name);
-        } else if !has_enough_replicas {
-            return may_be_affected();
+        Production::Available(groups) => {
+            msg!("Degraded: producers can send, but one more broker failure blocks {}.", list(groups.iter().copied()))
         }
     }
-    if !topology.has_routes {
-        may_be_affected()
-    } else if without_spare.is_empty() {
-        msg!("Degraded: producers can send.")
-    } else if topology.groups.len() == 1 {
-        msg!("Degraded: producers can send, but one more broker failure stops them.")
-    } else {
-        msg!("Degraded: producers can send, but one more broker failure blocks {}.", list(without_spare.into_iter()))
+}
+
+/// Returns the consumer groups that have a backlog or dead letters, with the oldest backlog first.
+pub(super) fn consumer_rows(topology: &Topology<'_>) -> Vec<ConsumerGroupStatus> {
+    let mut rows = BTreeMap::new();
+    for group in topology.snapshot.consumer_groups.iter().flatten() {
+        let backlog = group.backlog(topology);
+        if backlog.queues.is_empty() && !backlog.is_incomplete && group.dead_letters == 0 {
+            continue;
+        }
+        let retries = backlog.queues.iter().filter(|queue| queue.is_retry());
+        let row = ConsumerGroupStatus {
+            name: printable(&group.name),
+            lag: group.lag,
+            oldest_unconsumed_seconds: consumers::oldest(topology, &backlog.queues).map(|(seconds, _)| seconds),
+            retries: group.lag.map(|_| retries.fold(0, |sum, queue| queue.lag.saturating_add(sum))),
+            dead_letters: (topology.snapshot.revision > 0).then_some(group.dead_letters),
+        };
+        rows.insert((Reverse(row.oldest_unconsumed_seconds), &group.name), row);
     }
+    rows.into_values().collect()
 }
 
 /// Returns the row of one broker group in the status table.

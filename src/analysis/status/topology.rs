@@ -4,15 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::format::printable;
 use super::outcome::Outcome;
-use super::snapshot::{Broker, Properties, Snapshot, SyncState};
+use super::snapshot::{Broker, Snapshot, SyncState};
 use crate::collect::CollectOrdered;
-use crate::diagnostic::msg;
+use crate::diagnostic::{Message, msg};
 
 /// The failure kinds which mean that a server sent no response at all.
 const NO_RESPONSE_KINDS: [&str; 3] = ["timeout", "unreachable", "dns"];
-
-/// The bit of `brokerPermission` that allows writes.
-const WRITE_PERMISSION: u64 = 2;
 
 /// A snapshot, indexed for the checks.
 pub(super) struct Topology<'a> {
@@ -43,12 +40,14 @@ pub(super) struct Group<'a> {
     pub(super) sync_state: Option<&'a SyncState>,
     /// The number of brokers that the collector was told to expect.
     pub(super) declared_size: Option<usize>,
+    /// The brokers that a scale-down removed. The controllers keep listing them.
+    pub(super) removed: BTreeSet<&'a str>,
 }
 
 impl<'a> Topology<'a> {
     /// Indexes a snapshot. A server is silent if a request to it got no response, and it responded to no other request.
     pub(super) fn new(snapshot: &'a Snapshot) -> Self {
-        let groups = join_groups(snapshot);
+        let mut groups = join_groups(snapshot);
         let servers = snapshot.name_servers.iter().map(|server| (server.address.as_str(), server.groups.is_some()));
         let servers = servers
             .chain(snapshot.controllers.iter().map(|server| (server.address.as_str(), server.responded)))
@@ -61,6 +60,9 @@ impl<'a> Topology<'a> {
             if has_responded {
                 silent.remove(address);
             }
+        }
+        for group in groups.values_mut() {
+            group.drop_removed_replicas(&silent);
         }
         Self {
             snapshot,
@@ -97,6 +99,38 @@ impl<'a> Topology<'a> {
             outcome.unknown(msg!("no broker is registered"), None);
         }
         self.has_routes && !self.groups.is_empty()
+    }
+
+    /// Returns the master of each broker group, and records the groups without one as unknown.
+    pub(super) fn masters(&self, outcome: &mut Outcome) -> Vec<&'a Broker> {
+        let mut masters = Vec::new();
+        if self.require_brokers(outcome) {
+            for group in self.groups.values() {
+                match group.master() {
+                    Some(master) => masters.push(master),
+                    None => outcome.unknown(msg!("these broker groups have no known master"), Some(group.name)),
+                }
+            }
+        }
+        masters
+    }
+
+    /// Records a missing fact that was not required of the first snapshots, which keep their exit code.
+    pub(super) fn record_missing(&self, outcome: &mut Outcome, reason: Message, subject: &str) {
+        if self.snapshot.revision == 0 {
+            outcome.not_collected(reason, Some(subject));
+        } else {
+            outcome.unknown(reason, Some(subject));
+        }
+    }
+
+    /// Returns for how many seconds a master keeps messages: its retention, or less if its disk forces deletions.
+    pub(super) fn message_lifetime(&self, master: &Broker) -> Option<u64> {
+        let retention = master.setting_number("fileReservedTime")?.saturating_mul(3600);
+        if master.may_delete_early() {
+            return Some(retention.min(self.stat_age(master, "earliestMessageTimeStamp")?));
+        }
+        Some(retention)
     }
 
     /// Returns the seconds from `time`, in Unix milliseconds, to the snapshot. Returns `None` for a missing time, which
@@ -156,6 +190,17 @@ fn short_name(address: &str) -> &str {
 }
 
 impl<'a> Group<'a> {
+    /// Moves silent out-of-sync replicas to `removed` if the group has its declared size without them.
+    fn drop_removed_replicas(&mut self, silent: &BTreeSet<&str>) {
+        let (Some(state), Some(size)) = (self.sync_state, self.declared_size) else { return };
+        let gone =
+            state.out_of_sync.iter().map(String::as_str).filter(|address| silent.contains(address)).collect_set();
+        if self.members.len() >= size + gone.len() {
+            self.members.retain(|address, _| !gone.contains(address));
+            self.removed = gone;
+        }
+    }
+
     pub(super) fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
         self.members.values().flatten().copied()
     }
@@ -173,52 +218,5 @@ impl<'a> Group<'a> {
     /// Returns whether a member reports being the master; `None` if its role is unknown.
     pub(super) fn is_master(&self, address: &str) -> Option<bool> {
         self.members.get(address).copied().flatten()?.is_master()
-    }
-}
-
-impl Broker {
-    pub(super) fn setting(&self, key: &str) -> Option<&str> {
-        self.config.as_ref()?.text(key)
-    }
-
-    pub(super) fn setting_number(&self, key: &str) -> Option<u64> {
-        self.config.as_ref()?.number(key)
-    }
-
-    pub(super) fn is_enabled(&self, key: &str) -> bool {
-        self.setting(key) == Some("true")
-    }
-
-    fn latest_stats(&self) -> Option<&Properties> {
-        self.later_stats.as_ref().or(self.stats.as_ref())
-    }
-
-    /// Returns a statistic from the most recent sample.
-    pub(super) fn stat(&self, key: &str) -> Option<u64> {
-        self.latest_stats()?.number(key)
-    }
-
-    /// Returns whether the broker reports being the master; `None` if its role is unknown.
-    pub(super) fn is_master(&self) -> Option<bool> {
-        let id = self.setting("brokerId");
-        if let Some(has_master_role) = self.ha.as_ref().and_then(|ha| ha.is_master) {
-            // A broker that waits for an election has a master's role, but not yet the ID 0.
-            return Some(has_master_role && id.is_none_or(|id| id == "0"));
-        }
-        if id? != "0" {
-            return Some(false);
-        }
-        self.setting("brokerRole").map(|role| role != "SLAVE")
-    }
-
-    pub(super) fn is_read_only(&self) -> Option<bool> {
-        self.setting_number("brokerPermission").map(|permission| permission & WRITE_PERMISSION == 0)
-    }
-
-    /// Returns the usage of the commit log's disk, in percent.
-    pub(super) fn disk_percent(&self) -> Option<u64> {
-        let ratio: f64 = self.latest_stats()?.text("commitLogDiskRatio")?.parse().ok()?;
-        // Round to the nearest percentage without a lossy cast. A ratio outside 0 to 1 gives `None`.
-        (0..=100_u8).find(|percent| (ratio * 100.0 - f64::from(*percent)).abs() <= 0.5).map(u64::from)
     }
 }

@@ -62,8 +62,35 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
         Some(msg!("a snapshot is required: pass `--live` to collect one with kubectl, or pass a FILE"))
     } else if is_given("collector") && ["file", "output", "ignore"].into_iter().any(is_given) {
         Some(msg!("`--collector` prints a script, and cannot be combined with FILE, `-o` or `--ignore`"))
+    } else if let Some(address) =
+        string_arg(matches, "namesrv").and_then(|list| split_list(list).find(|item| !is_address(item)))
+    {
+        Some(address_error(address))
     } else {
         string_arg(matches, "namesrv").is_some_and(is_empty).then(|| msg!("`--namesrv` needs at least one HOST:PORT"))
+    }
+}
+
+/// Returns true for `HOST[:PORT]`. Docker's host names may contain underscores.
+fn is_address(address: &str) -> bool {
+    let (host, port) = address.rsplit_once(':').filter(|_| !address.ends_with(']')).unwrap_or((address, "9876"));
+    let is_name = !host.is_empty() && host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+    let is_ipv6 = host.trim_matches(['[', ']']).parse::<std::net::Ipv6Addr>().is_ok();
+    (is_name || is_ipv6) && port.parse::<u16>().is_ok_and(|port| port > 0)
+}
+
+/// Does not repeat the address, because a URL can contain a password.
+fn address_error(address: &str) -> Message {
+    if address.contains("://") {
+        msg!("`--namesrv` takes HOST:PORT, not a URL: remove the scheme")
+    } else if let Some(character) = address.chars().find(|ch| !ch.is_ascii_alphanumeric() && !"-_.:[]".contains(*ch)) {
+        msg!(
+            "`--namesrv` contains `{}` (U+{}): write each address as HOST:PORT, in ASCII",
+            character.escape_debug().to_string(),
+            format!("{:04X}", u32::from(character))
+        )
+    } else {
+        msg!("`--namesrv` takes HOST:PORT, with a port from 1 to 65535")
     }
 }
 
@@ -95,6 +122,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let status = session.report_to_result(pipeline::status(&session.sources, snapshot, &ignored))?;
     session.has_failing_findings = status.health == Health::Problem;
     session.is_inconclusive = status.health == Health::Unknown;
+    if !session.prints_text() && string_arg(matches, "output") != Some("json") {
+        session.emit(status.findings.clone());
+    }
     let report = match string_arg(matches, "output") {
         Some("json") => output::status::json(&status),
         _ => output::status::text(&status, io::language(), colour_mode(io::stdout_is_terminal())),

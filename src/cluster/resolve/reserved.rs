@@ -87,7 +87,14 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
     ReservedNames {
         section: "toolbox",
         container: "toolbox",
-        env: &["TZ", "ROCKETMQ_HOME", "NAMESRV_ADDR", "RMQ_TOOLBOX_BROKER_GROUPS", "RMQ_OWN_CLUSTER"],
+        env: &[
+            "TZ",
+            "ROCKETMQ_HOME",
+            "NAMESRV_ADDR",
+            "RMQ_TOOLBOX_BROKER_GROUPS",
+            "RMQ_TOOLBOX_PROXIES",
+            "RMQ_OWN_CLUSTER",
+        ],
         volumes: &["rmq-scripts", "logs", "tmp"],
         mount_paths: &["/home/rocketmq/logs", "/tmp"],
     },

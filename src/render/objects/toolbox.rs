@@ -22,10 +22,14 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     scripts.push(ConfigMapFile { name: SMOKE_TEST_SCRIPT.to_owned(), text: smoke_test::toolbox_script(cluster) });
     let annotations = network::checksum_annotation(&scripts);
     let settings = PodSettings { grace_period: 1, annotations, ..PodSettings::new(toolbox) };
-    let env = Env::default()
+    let mut env = Env::default()
         .set("ROCKETMQ_HOME", &cluster.image.home)
         .set("NAMESRV_ADDR", &cluster.name_servers.address_list)
         .set("RMQ_TOOLBOX_BROKER_GROUPS", &broker_group_sizes(cluster));
+    if let Some(proxies) = &cluster.proxies {
+        let service = naming::proxies(&cluster.release.name);
+        env = env.set("RMQ_TOOLBOX_PROXIES", &format!("{service}:{}", *proxies.remoting_port));
+    }
     let container = ContainerSettings {
         working_dir: format!("{}/bin", cluster.image.home),
         command: ["sleep", "infinity"].map(str::to_owned).to_vec(),

@@ -2,16 +2,22 @@
 //!
 //! They are separate from the lint rules, so that the web UI's first WebAssembly module does not link them.
 
+mod consumer_behind;
 mod consumer_stalled;
 mod controller_quorum;
+mod delivery_blocked;
 mod disk_pressure;
 mod duplicate_client_id;
+mod facts_contradict;
 mod lag_without_consumer;
+mod messages_failing;
 mod multiple_masters;
 mod name_servers_disagree;
 mod no_master;
+mod proxy_down;
 mod replica_out_of_sync;
 mod send_queue_waiting;
+mod unconsumed_near_deletion;
 
 use super::outcome::Outcome;
 use super::topology::Topology;
@@ -46,4 +52,10 @@ rules! {
     lag_without_consumer
     duplicate_client_id
     consumer_stalled
+    consumer_behind
+    messages_failing
+    unconsumed_near_deletion
+    delivery_blocked
+    proxy_down
+    facts_contradict
 }

@@ -22,13 +22,13 @@ type Subscriptions = BTreeMap<String, String>;
 /// Reports each consumer group that has a stalled queue, or whose clients have different subscriptions.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
-        // `lag-without-consumer` reports a group without clients.
-        if clients.is_empty() {
+        // `lag-without-consumer` reports a group without clients, and `consumer-behind` a broadcasting group.
+        if (clients.is_empty() && !group.has_unregistered_consumer) || group.is_broadcasting() {
             outcome.pass();
             continue;
         }
         let difference = subscription_difference(group, clients);
-        if difference.is_none() && lacks_subscriptions(clients) {
+        if difference.is_none() && !group.shares_queues() && lacks_subscriptions(clients) {
             let reason = msg!("some clients of these consumer groups did not report their subscriptions");
             outcome.unknown(reason, Some(&group.name));
         }
@@ -38,6 +38,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             (None, None) => {
                 outcome.pass();
                 continue;
+            }
+            (Some(stall), None) if group.shares_queues() => {
+                stall.help(msg!("look for blocked threads in the application, and check the proxies"))
             }
             (Some(stall), None) if consumers::duplicate_id(clients).is_some() => {
                 stall.help(msg!("first give each client of this group its own ID"))
@@ -104,9 +107,15 @@ fn stall_finding(
     outcome: &mut Outcome,
 ) -> Option<Diagnostic> {
     let mut stalled = Vec::new();
-    // A positive lag without queues means that the snapshot lacks the details of the backlog.
-    let mut is_unknown = group.lag.is_none_or(|lag| lag > 0 && group.queues.is_empty());
-    for queue in group.queues.iter().filter(|queue| queue.lag > 0) {
+    let backlog = group.backlog(topology);
+    let mut is_unknown = backlog.is_incomplete;
+    // A slow POP consumer does not visit every queue of a topic between two samples.
+    let moving = backlog.queues.iter().filter(|queue| group.shares_queues() && queue.has_progressed == Some(true));
+    let moving_topics = moving
+        .filter(|queue| queue.wait(topology, STALL_SECONDS) != Wait::Short)
+        .map(|queue| &queue.topic)
+        .collect_set();
+    for queue in backlog.queues.iter().filter(|queue| !moving_topics.contains(&queue.topic)) {
         match (queue.wait(topology, STALL_SECONDS), queue.has_progressed) {
             // The backlog is recent, or the consumer offset is moving.
             (Wait::Short, _) | (_, Some(true)) => {}
@@ -125,7 +134,7 @@ fn stall_finding(
         queue.lag,
         stalled.len()
     ));
-    Some(match assignment_note(queue, clients) {
+    Some(match assignment_note(queue, clients).filter(|_| !group.shares_queues()) {
         Some(note) => finding.note(note),
         None => finding,
     })

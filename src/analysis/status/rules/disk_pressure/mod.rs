@@ -37,10 +37,8 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 
 /// Reports a broker whose disk usage, `percent`, is near or above the limit at which it deletes or rejects messages.
 fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
-    // RocketMQ clamps both limits. Version 4.9 has no such keys, and uses the defaults.
+    // RocketMQ clamps the limit. Version 4.9 has no such key, and uses the default.
     let rejects_above = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
-    let deletes_above = broker.setting_number("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85);
-    let deletes_first = broker.setting("cleanFileForciblyEnable") != Some("false") && deletes_above < rejects_above;
     let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
     if percent > rejects_above {
         let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
@@ -50,7 +48,9 @@ fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, out
             _ => outcome.report(finding),
         };
     }
-    let (limit, consequence) = if deletes_first {
+    let (limit, consequence) = if let Some(deletes_above) =
+        broker.forced_deletion_percent().filter(|limit| *limit < rejects_above)
+    {
         (deletes_above, msg!("above {}%, the broker deletes its oldest messages, even unconsumed ones", deletes_above))
     } else {
         (rejects_above, msg!("above {}%, the broker rejects new messages", rejects_above))
@@ -82,8 +82,13 @@ fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, 
         let (name, kept) = (printable(group.name), duration(age));
         let message =
             msg!("broker group `{}` keeps messages for only {}, but its retention is {} h", name, kept, hours);
+        if !master.may_delete_early() {
+            let help = msg!("the disk has room, so this is normal after you raise the retention or expand the volume");
+            return outcome.report(Diagnostic::info(CODE, message).help(help));
+        }
         let finding = Diagnostic::warning(CODE, message)
             .note(msg!("a consumer group that stops for longer than that loses messages"))
+            .note(msg!("this is normal for a while after you raise the retention"))
             .help(msg!("expand the volumes, or lower `fileReservedTime` to the retention that they can hold"));
         outcome.report(finding);
     }

@@ -11,7 +11,9 @@ pub(super) const CODE: Code = Code { number: 809, name: "duplicate-client-id" };
 /// Reports each consumer group in which several clients have the same client ID.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
-        let Some((id, addresses)) = consumers::duplicate_id(clients) else {
+        // The ID matters only where it assigns the queues.
+        let assigns_queues = !group.is_broadcasting() && !group.shares_queues();
+        let Some((id, addresses)) = consumers::duplicate_id(clients).filter(|_| assigns_queues) else {
             outcome.pass();
             continue;
         };

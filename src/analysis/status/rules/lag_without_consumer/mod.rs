@@ -18,7 +18,18 @@ const GRACE_SECONDS: u64 = 60;
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
         let name = Some(group.name.as_str());
-        if !clients.is_empty() {
+        let unsubscribed = group.backlog(topology).unsubscribed;
+        if !unsubscribed.is_empty() {
+            let message = msg!(
+                "consumer group `{}` no longer subscribes to {}, but has a lag there",
+                printable(&group.name),
+                list(unsubscribed.into_iter())
+            );
+            outcome.report(
+                Diagnostic::info(CODE, message).help(msg!("subscribe again if the application needs those messages")),
+            );
+        }
+        if !clients.is_empty() || group.has_unregistered_consumer || group.is_broadcasting() {
             outcome.pass();
             continue;
         }

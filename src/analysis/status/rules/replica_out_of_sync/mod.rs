@@ -32,6 +32,14 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             let reason = msg!("a stopped slave in these groups is detected only with `RMQ_BROKER_GROUPS`");
             outcome.not_applicable(reason, Some(group.name));
         }
+        for address in &group.removed {
+            let message =
+                msg!("the controllers still list `{}`, but its group is complete without it", topology.name(address));
+            outcome.report(
+                Diagnostic::info(CODE, message)
+                    .help(msg!("after a scale-down, `mqadmin cleanBrokerMetadata` removes the entry")),
+            );
+        }
         check_group(group, &replication, outcome);
         for (address, state) in &replication.replicas {
             check_replica(&topology.name(address), *state, outcome);

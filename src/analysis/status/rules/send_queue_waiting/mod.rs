@@ -28,17 +28,30 @@ const QUEUE_WAIT: WaitLimit = WaitLimit {
 const WRITE_WAIT: WaitLimit =
     WaitLimit { statistic: "pageCacheLockTimeMills", key: "osPageCacheBusyTimeOutMills", default_millis: 1000 };
 
-/// Checks how long send requests wait on the master of each broker group.
+/// Checks whether the master of each broker group stores messages, and how long send requests wait there.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
-    if !topology.require_brokers(outcome) {
+    for master in topology.masters(outcome) {
+        let name = topology.name(&master.address);
+        check_master(&name, master, outcome);
+        check_rejections(&name, master, outcome);
+    }
+}
+
+/// Reports a master whose writes fail, whatever the cause, or whose send queue is full.
+fn check_rejections(name: &str, master: &Broker, outcome: &mut Outcome) {
+    let queued = master.samples("sendThreadPoolQueueSize").map_or(0, |[first, second]| first.min(second));
+    let message = if let Some([first, second]) = master.samples("putMessageFailedTimes")
+        && second > first
+    {
+        msg!("writes failed on `{}` during the snapshot: {}", name, second - first)
+    } else if master.stat("sendThreadPoolQueueCapacity").is_some_and(|capacity| queued > capacity / 10 * 9) {
+        msg!("the send queue of `{}` is almost full: {} requests wait", name, queued)
+    } else {
         return;
-    }
-    for group in topology.groups.values() {
-        match group.master() {
-            Some(master) => check_master(&topology.name(&master.address), master, outcome),
-            None => outcome.unknown(msg!("these broker groups have no known master"), Some(group.name)),
-        }
-    }
+    };
+    outcome.may_affect_producers = true;
+    let help = msg!("read the broker's `store.log`, and check its CPU and disk");
+    outcome.report(Diagnostic::warning(CODE, message).help(help));
 }
 
 /// Warns if commit log writes or queued send requests wait at least half of their limit. Reports only the first such
@@ -74,6 +87,7 @@ fn check_master(name: &str, master: &Broker, outcome: &mut Outcome) {
         if limit.key == WRITE_WAIT.key && millis > limit_millis {
             return outcome.report_blocked(&master.group, Diagnostic::error(CODE, message).note(note).help(help));
         }
+        outcome.may_affect_producers |= millis >= limit_millis;
         return outcome.report(Diagnostic::warning(CODE, message).note(note).help(help));
     }
 }

@@ -20,9 +20,10 @@ final class Broker {
 
     private static final String STATS_KEYS =
             "brokerVersionDesc bootTimestamp commitLogDiskRatio commitLogMinOffset"
-                    + " commitLogMaxOffset earliestMessageTimeStamp putTps pageCacheLockTimeMills"
-                    + " sendThreadPoolQueueSize sendThreadPoolQueueCapacity"
-                    + " sendThreadPoolQueueHeadWaitTimeMills dispatchBehindBytes";
+                + " commitLogMaxOffset earliestMessageTimeStamp putTps pageCacheLockTimeMills"
+                + " sendThreadPoolQueueSize sendThreadPoolQueueCapacity"
+                + " sendThreadPoolQueueHeadWaitTimeMills dispatchBehindBytes consumeQueueDiskRatio"
+                + " putMessageFailedTimes timerReadBehind timerCongestNum";
 
     final String address;
     final String cluster;

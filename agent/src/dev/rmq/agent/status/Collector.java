@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -36,12 +37,16 @@ import java.util.stream.Collectors;
 public final class Collector {
     private static final int FORMAT_VERSION = 1;
 
+    /** Rises when optional facts are added, so that readers can tell missing from not collected. */
+    private static final int REVISION = 1;
+
     private final Settings settings;
     private final Servers servers;
     private final Function<String, List<String>> lookup;
     private final Controllers controllers;
     private final ConsumerGroups consumerGroups = new ConsumerGroups();
     private final Map<String, Object> nameServers = new ConcurrentSkipListMap<>();
+    private final Map<String, Object> proxies = new ConcurrentSkipListMap<>();
     private final Map<String, Broker> brokers = new TreeMap<>();
     private final Map<String, CompletableFuture<Void>> firstSamples = new HashMap<>();
 
@@ -108,28 +113,18 @@ public final class Collector {
     /** Writes the snapshot as one line. */
     void collect(Writer out) throws IOException {
         long time = System.currentTimeMillis();
-        Tasks tasks = servers.tasks;
-        for (String name : settings.nameServers) {
-            tasks.start(
-                    () -> {
-                        Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
-                        for (String address :
-                                Tasks.await(
-                                        addresses,
-                                        servers.timing.timeout / 3,
-                                        Collections.singletonList(name))) {
-                            tasks.start(() -> askNameServer(address));
-                        }
-                    });
-        }
-        tasks.awaitAll();
+        settings.nameServers.forEach(name -> askEachServer(name, this::askNameServer));
+        settings.proxies().forEach(name -> askEachServer(name, this::askProxy));
+        servers.tasks.awaitAll();
         String head =
                 Json.write(
                         new Fields()
                                 .with("rmqSnapshot", FORMAT_VERSION)
+                                .with("revision", REVISION)
                                 .with("time", time)
                                 .with("expectedGroups", settings.expectedGroups)
                                 .with("nameServers", nameServers.values())
+                                .with("proxies", proxies.values())
                                 .with("controllers", controllers.finish())
                                 .with("syncStates", controllers.syncStates())
                                 .with(
@@ -142,6 +137,32 @@ public final class Collector {
         out.write(head.substring(0, head.length() - 1) + ",\"consumerGroups\":[");
         consumerGroups.write(out);
         out.write("],\"failures\":" + Json.write(servers.failures.toJson()) + "}\n");
+    }
+
+    private void askEachServer(String name, Consumer<String> ask) {
+        Tasks tasks = servers.tasks;
+        tasks.start(
+                () -> {
+                    Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
+                    for (String address :
+                            Tasks.await(
+                                    addresses,
+                                    servers.timing.timeout / 3,
+                                    Collections.singletonList(name))) {
+                        tasks.start(() -> ask.accept(address));
+                    }
+                });
+    }
+
+    /** A proxy has no status request. Its rejection of this one shows that it is running. */
+    private void askProxy(String address) {
+        Call call = servers.sendBalanced(address, Query.GET_BROKER_CLUSTER_INFO);
+        if (!call.isAnswered()) {
+            servers.failures.add(call, false, servers.timing.timeout);
+        }
+        proxies.put(
+                address,
+                new Fields().with("address", address).with("responded", call.isAnswered()).members);
     }
 
     private void askNameServer(String address) {

@@ -22,7 +22,7 @@ final class ConsumerGroups {
 
     synchronized void add(GroupView view) {
         List<GroupView> known = views.computeIfAbsent(view.name, name -> new ArrayList<>());
-        if (!view.queues.isEmpty() || view.connections == null || !view.connections.isEmpty()) {
+        if (view.isNotable() || view.connections == null) {
             known.add(view);
         }
     }
@@ -44,8 +44,7 @@ final class ConsumerGroups {
     void write(Writer out) throws IOException {
         String separator = "";
         for (Map.Entry<String, List<GroupView>> group : views.entrySet()) {
-            if (group.getValue().stream()
-                    .anyMatch(view -> !view.queues.isEmpty() || !view.clientIds().isEmpty())) {
+            if (group.getValue().stream().anyMatch(GroupView::isNotable)) {
                 out.write(separator + Json.write(toJson(group.getKey(), group.getValue())));
                 separator = ",";
             }
@@ -79,18 +78,34 @@ final class ConsumerGroups {
                 view.connections.forEach(connection -> clients.add(toJson(view, connection)));
             }
         }
+        addFailuresAndFlow(group, current.values());
         return group.with("lag", lag)
                 .with(
                         "queues",
                         lag == null
                                 ? null
-                                : queues.stream()
-                                        .sorted(LaggingQueue.WORST_FIRST)
-                                        .limit(LaggingQueue.MAX_PER_GROUP)
+                                : LaggingQueue.select(queues, LaggingQueue.WORST_FIRST).stream()
                                         .map(LaggingQueue::toJson)
                                         .collect(Collectors.toList()))
                 .with("clients", areClientsKnown || !clients.isEmpty() ? clients : null)
                 .members;
+    }
+
+    private static void addFailuresAndFlow(Fields group, Iterable<GroupView> views) {
+        Totals flow = new Totals();
+        long deadLetters = 0;
+        long newest = 0;
+        for (GroupView view : views) {
+            if (view.laterTotals != null) {
+                flow.addChange(view.totals, view.laterTotals);
+                group.with("flow", flow.toJson());
+            }
+            deadLetters += view.deadLetters == null ? 0 : view.deadLetters;
+            newest = Math.max(newest, view.newestDeadLetter);
+        }
+        if (deadLetters > 0) {
+            group.with("deadLetters", deadLetters).with("newestDeadLetter", newest);
+        }
     }
 
     private Map<String, Object> toJson(GroupView view, String[] connection) {
@@ -99,7 +114,8 @@ final class ConsumerGroups {
                         .with("id", connection[0])
                         .with("address", connection[1])
                         .with("brokerGroup", view.master.group)
-                        .with("language", connection[2]);
+                        .with("language", connection[2])
+                        .with("overdue", view.overdue.get(connection[0]));
         ClientReport report = reports.get(view.name + " " + connection[0]);
         if (report != null) {
             client.with("subscriptions", report.subscriptions)

@@ -25,7 +25,7 @@ final class ConsumerScan {
     private static final Pattern SYSTEM_GROUP =
             Pattern.compile(
                     "CID_RMQ_SYS_.*|CID_ONSAPI_(OWNER|PERMISSION|PULL)|CID_ONS-HTTP-PROXY"
-                        + "|CID_DefaultHeartBeatSyncerTopic|(TOOLS|SCHEDULE|FILTERSRV|__MONITOR)_CONSUMER|SELF_TEST_C_GROUP");
+                        + "|CID_DefaultHeartBeatSyncerTopic.*|(TOOLS|SCHEDULE|FILTERSRV|__MONITOR)_CONSUMER|SELF_TEST_C_GROUP");
 
     private static final int MAX_CLIENT_REQUESTS = 2_000;
 
@@ -35,10 +35,14 @@ final class ConsumerScan {
     /** A healthy consumer can leave a younger message uncommitted. */
     private static final long STALE_MS = 10_000;
 
+    /** The age from which a backlog is old, and until which a retry is recent. */
+    private static final long OVERDUE_MS = 300_000;
+
     private final Servers servers;
     private final Broker master;
     private final ConsumerGroups groups;
     private final Set<String> silentClients = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> firstRecentOffsets = new ConcurrentHashMap<>();
     private final AtomicInteger clientRequests = new AtomicInteger();
     private final AtomicInteger clientTimeouts = new AtomicInteger();
 
@@ -56,19 +60,24 @@ final class ConsumerScan {
         }
         servers.tasks.forEach(views, this::sample);
         long sampledAt = servers.tasks.elapsed();
-        master.hasConsumerStats = views.stream().allMatch(view -> view.lag != null);
+        master.hasConsumerStats =
+                views.stream().allMatch(view -> view.lag != null && view.deadLetters != null);
         // If time runs out, the groups with the most lag have been examined.
         views.sort(Comparator.comparingLong(view -> view.lag == null ? 0 : -view.lag));
         servers.tasks.forEach(views, this::examineLag);
         askClients(views);
-        views.removeIf(view -> view.queues.isEmpty());
+        views.removeIf(view -> view.queues.isEmpty() && !needsFlow(view));
         if (!views.isEmpty()) {
             Timing timing = servers.timing;
-            boolean isSuspect = views.stream().anyMatch(ConsumerScan::looksStalled);
+            boolean isSuspect =
+                    views.stream()
+                            .anyMatch(view -> looksStalled(view, STALE_MS) || needsFlow(view));
             servers.tasks.sleepUntil(
                     sampledAt + (isSuspect ? timing.commitInterval : timing.sampleInterval));
             servers.ask(
                     call(Query.GET_ALL_CONSUMER_OFFSET), response -> readProgress(views, response));
+            views.removeIf(view -> !needsFlow(view));
+            servers.tasks.forEach(views, this::sampleAgain);
         }
     }
 
@@ -92,7 +101,26 @@ final class ConsumerScan {
                 servers.ask(
                         call(Query.GET_CONSUMER_CONNECTION_LIST).forGroup(view.name),
                         view::readConnections);
+        view.deadLetters =
+                servers.ask(
+                        call(Query.GET_TOPIC_STATS_INFO).with("topic", "%DLQ%" + view.name),
+                        view::readDeadLetters);
         groups.add(view);
+    }
+
+    private void sampleAgain(GroupView view) {
+        GroupView later = new GroupView(view.name, master);
+        if (servers.ask(call(Query.GET_CONSUME_STATS).forGroup(view.name), later::readOffsets)
+                == null) {
+            master.hasConsumerStats = false;
+        } else {
+            view.laterTotals = later.totals;
+        }
+    }
+
+    private static boolean needsFlow(GroupView view) {
+        return looksStalled(view, OVERDUE_MS)
+                || view.lastRetry > System.currentTimeMillis() - OVERDUE_MS;
     }
 
     private void examineLag(GroupView view) {
@@ -149,27 +177,26 @@ final class ConsumerScan {
     }
 
     private void askClients(List<GroupView> views) {
-        List<Call> calls = new ArrayList<>();
+        List<Runnable> requests = new ArrayList<>();
         for (GroupView view : views) {
             Set<String> ids = view.clientIds();
             // A single client without lag can be neither inconsistent nor stalled.
-            if (ids.size() > 1 || !view.queues.isEmpty()) {
-                for (String id : ids) {
-                    if (groups.claim(view.name, id)) {
-                        calls.add(
-                                call(Query.GET_CONSUMER_RUNNING_INFO)
-                                        .forGroup(view.name)
-                                        .with("clientId", id)
-                                        .with("jstackEnable", false));
-                    }
+            boolean isNeeded = ids.size() > 1 || !view.queues.isEmpty();
+            for (String id : ids) {
+                if (view.isBroadcasting() || isNeeded && groups.claim(view.name, id)) {
+                    requests.add(() -> askClient(view, id));
                 }
             }
         }
-        servers.tasks.forEach(calls, this::askClient);
+        servers.tasks.forEach(requests, Runnable::run);
     }
 
-    private void askClient(Call call) {
-        String id = call.request.fields.get("clientId");
+    private void askClient(GroupView view, String id) {
+        Call call =
+                call(Query.GET_CONSUMER_RUNNING_INFO)
+                        .forGroup(view.name)
+                        .with("clientId", id)
+                        .with("jstackEnable", false);
         if (silentClients.contains(id)) {
             servers.failures.add(call, "skipped", "the client did not respond to another request");
         } else if (clientTimeouts.get() >= MAX_CLIENT_TIMEOUTS) {
@@ -181,17 +208,50 @@ final class ConsumerScan {
             ClientReport report = servers.ask(call, ClientReport::new);
             if (report != null) {
                 groups.addReport(call.consumerGroup, id, report);
+                if (view.isBroadcasting()) {
+                    countOverdue(view, id, call.response.json().get("mqTable"));
+                }
             } else if (call.isLate) {
                 silentClients.add(id);
                 clientTimeouts.incrementAndGet();
             }
-            // The list of calls must not keep all responses in memory.
-            call.response = null;
         }
     }
 
-    private static boolean looksStalled(GroupView view) {
-        long limit = System.currentTimeMillis() - STALE_MS;
+    /** Only a broadcasting client knows its offsets. Counts the old messages that follow them. */
+    private void countOverdue(GroupView view, String id, Json assigned) {
+        long overdue = 0;
+        for (Map.Entry<String, Json> entry : assigned.members().entrySet()) {
+            Json queue = Json.parse(entry.getKey());
+            if (!queue.get("brokerName").text("").equals(master.group)) {
+                continue;
+            }
+            Long firstRecent =
+                    firstRecentOffsets.computeIfAbsent(
+                            entry.getKey(), key -> findFirstRecent(queue));
+            long offset = entry.getValue().get("commitOffset").number(-1);
+            if (entry.getValue().get("cachedMsgCount").number(0) > 0) {
+                offset = entry.getValue().get("cachedMsgMinOffset").number(-1);
+            }
+            if (firstRecent == null || offset < 0 && firstRecent > 0) {
+                return;
+            }
+            overdue += Math.max(0, firstRecent - Math.max(0, offset));
+        }
+        view.overdue.put(id, overdue);
+    }
+
+    private Long findFirstRecent(Json queue) {
+        Call call =
+                call(Query.SEARCH_OFFSET_BY_TIMESTAMP)
+                        .with("topic", queue.get("topic").text(""))
+                        .with("queueId", queue.get("queueId").number(0))
+                        .with("timestamp", System.currentTimeMillis() - OVERDUE_MS);
+        return servers.ask(call, response -> Fields.integer(response.fields.get("offset")));
+    }
+
+    private static boolean looksStalled(GroupView view, long millis) {
+        long limit = System.currentTimeMillis() - millis;
         return (view.hasUnregisteredConsumer || !view.clientIds().isEmpty())
                 && view.queues.stream()
                         .anyMatch(

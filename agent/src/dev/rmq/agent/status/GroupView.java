@@ -6,8 +6,10 @@ import dev.rmq.agent.remoting.Response;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** What one master knows about one consumer group. */
 final class GroupView {
@@ -27,6 +29,22 @@ final class GroupView {
     /** True if a consumer polls without being registered, as it does through a proxy. */
     boolean hasUnregisteredConsumer;
 
+    final Totals totals = new Totals();
+
+    /** Null unless the group was sampled again, because of an old backlog or of recent retries. */
+    Totals laterTotals;
+
+    /** The store time of the newest retry that was consumed, or 0. */
+    long lastRetry;
+
+    /** Null if it is unknown. */
+    Long deadLetters;
+
+    long newestDeadLetter;
+
+    /** The number of overdue messages of each broadcasting client, by client ID. */
+    final Map<String, Long> overdue = new ConcurrentHashMap<>();
+
     GroupView(String name, Broker master) {
         this.name = name;
         this.master = master;
@@ -40,13 +58,42 @@ final class GroupView {
                 "offsetTable",
                 (key, offsets) -> {
                     LaggingQueue queue = new LaggingQueue(master.group, Json.parse(key), offsets);
+                    totals.add(queue);
+                    if (queue.topic.startsWith("%RETRY%")) {
+                        lastRetry = Math.max(lastRetry, queue.lastConsumed);
+                    }
                     if (queue.lag > 0) {
                         lagging.add(queue);
                     }
                 });
-        lagging.sort(Comparator.comparingLong(queue -> queue.lastConsumed));
-        queues.addAll(lagging.subList(0, Math.min(lagging.size(), LaggingQueue.MAX_PER_GROUP)));
+        queues.addAll(
+                LaggingQueue.select(
+                        lagging, Comparator.comparingLong(queue -> queue.lastConsumed)));
         return lagging.stream().mapToLong(queue -> queue.lag).sum();
+    }
+
+    Long readDeadLetters(Response response) {
+        long count = 0;
+        if (response.isSuccess()) {
+            for (Json queue :
+                    Fields.required(response.json().get("offsetTable")).members().values()) {
+                count +=
+                        Fields.integer(queue.get("maxOffset"))
+                                - Fields.integer(queue.get("minOffset"));
+                newestDeadLetter =
+                        Math.max(newestDeadLetter, queue.get("lastUpdateTimestamp").number(0));
+            }
+        }
+        return count;
+    }
+
+    boolean isBroadcasting() {
+        return "BROADCASTING".equals(messageModel);
+    }
+
+    /** Returns true if the group belongs in the snapshot. */
+    boolean isNotable() {
+        return !queues.isEmpty() || !clientIds().isEmpty() || newestDeadLetter > 0 || lastRetry > 0;
     }
 
     List<String[]> readConnections(Response response) {

@@ -19,6 +19,7 @@ final class Servers {
 
     private static final int MAX_ATTEMPTS = 6;
     private static final int CONSUMER_NOT_ONLINE = 206;
+    private static final int TOPIC_NOT_EXIST = 17;
 
     final Tasks tasks = new Tasks();
     final Timing timing;
@@ -101,7 +102,9 @@ final class Servers {
         boolean isOffline =
                 call.query == Query.GET_CONSUMER_CONNECTION_LIST
                         && call.response.code == CONSUMER_NOT_ONLINE;
-        if (!call.response.isSuccess() && !isOffline) {
+        boolean isAbsent =
+                call.query == Query.GET_TOPIC_STATS_INFO && call.response.code == TOPIC_NOT_EXIST;
+        if (!call.response.isSuccess() && !isOffline && !isAbsent) {
             failures.add(call, hasResponded(call.address), timeout(call));
             return null;
         }

@@ -56,6 +56,21 @@ final class Settings {
         return !own.isEmpty() && variable("RMQ_NAMESRV").isEmpty() && !own.equals(cluster);
     }
 
+    /** Returns the remoting addresses of the proxies, or of their Service. */
+    Set<String> proxies() {
+        String list = variable("RMQ_PROXIES");
+        if (list.isEmpty() && variable("RMQ_NAMESRV").isEmpty()) {
+            list = variable("RMQ_TOOLBOX_PROXIES");
+        }
+        Set<String> addresses = new LinkedHashSet<>();
+        for (String address : list.split("[\\s;,]+")) {
+            if (!address.isEmpty()) {
+                addresses.add(address.matches(".*:\\d+") ? address : address + ":8080");
+            }
+        }
+        return addresses;
+    }
+
     private boolean readExpectedGroups() {
         String list = variable("RMQ_BROKER_GROUPS");
         // The toolbox's list does not describe the cluster behind other name servers.

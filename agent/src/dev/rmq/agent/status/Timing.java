@@ -29,6 +29,7 @@ final class Timing {
     int cutoff(Query query) {
         switch (query) {
             case GET_CONSUME_STATS:
+            case GET_TOPIC_STATS_INFO:
             case GET_CONSUMER_CONNECTION_LIST:
                 return 17 * second;
             case QUERY_CONSUME_TIME_SPAN:

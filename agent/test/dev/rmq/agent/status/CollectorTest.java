@@ -105,6 +105,27 @@ public class CollectorTest {
     }
 
     @Test
+    public void countsDeadLettersOrSaysThatItCouldNot() throws IOException {
+        servers.addGroups("billing");
+        servers.respond(
+                MASTER,
+                202,
+                "{'offsetTable':{{'queueId':0}:{'minOffset':2,'maxOffset':7,'lastUpdateTimestamp':9}}}");
+        assertEquals("5", column(servers.collect(), "consumerGroups", "deadLetters"));
+        servers.handle(MASTER, 202, request -> header(16, "", "{}"));
+        assertEquals("false -", column(servers.collect(), "brokers", "hasConsumerStats"));
+    }
+
+    @Test
+    public void aProxyThatRejectsTheRequestIsRunning() throws IOException {
+        servers.environment.put("RMQ_PROXIES", "dead, proxy:9080");
+        servers.handle("proxy:9080", 106, request -> header(3, "", "{}"));
+        Json snapshot = servers.collect();
+        assertEquals("false true", column(snapshot, "proxies", "responded"));
+        assertEquals("dead:8080", column(snapshot, "failures", "address"));
+    }
+
+    @Test
     public void retriesALoadBalancedNameServer() throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         servers.handle(

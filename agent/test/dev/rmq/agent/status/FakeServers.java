@@ -95,6 +95,7 @@ final class FakeServers implements Transport {
                 208,
                 "{'offsetTable':{{'queueId':3,'topic':'t'}:{'brokerOffset':9,'consumerOffset':2,'lastTimestamp':5},"
                     + "{'queueId':4,'topic':'t'}:{'brokerOffset':9,'consumerOffset':9}}}");
+        handle(MASTER, 202, request -> header(17, "no such topic", "{}"));
         handle(MASTER, 203, request -> header(206, "not online", "{}"));
         respond(
                 MASTER,

@@ -1,0 +1,76 @@
+//! A consumer group that consumes, but does not keep up.
+
+use crate::analysis::status::consumers::{self, OVERDUE_SECONDS};
+use crate::analysis::status::format::{duration, printable};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::{Client, ConsumerGroup};
+use crate::analysis::status::topology::Topology;
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
+
+pub(super) const CODE: Code = Code { number: 811, name: "consumer-behind" };
+
+/// The age from which a backlog is a warning even if it shrinks.
+const FAR_BEHIND_SECONDS: u64 = 3600;
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    for (group, clients) in consumers::assessable(topology, outcome) {
+        if group.is_broadcasting() {
+            check_broadcasting(topology, group, clients, outcome);
+        } else {
+            check_backlog(topology, group, outcome);
+        }
+    }
+}
+
+fn check_backlog(topology: &Topology<'_>, group: &ConsumerGroup, outcome: &mut Outcome) {
+    // Other checks report retries, and queues that do not move.
+    let mut queues = group.backlog(topology).queues;
+    queues.retain(|queue| !queue.is_retry());
+    let is_moving = queues.iter().any(|queue| queue.has_progressed == Some(true));
+    queues.retain(|queue| queue.has_progressed == Some(true) || (is_moving && group.shares_queues()));
+    let Some((seconds, queue)) = consumers::oldest(topology, &queues).filter(|(age, _)| *age >= OVERDUE_SECONDS) else {
+        return outcome.pass();
+    };
+    let is_shrinking = group.flow.map(|flow| flow.consumed > flow.produced.saturating_add(flow.retried));
+    let is_problem = seconds >= FAR_BEHIND_SECONDS || is_shrinking == Some(false);
+    let severity = if is_problem { Severity::Warning } else { Severity::Info };
+    let message =
+        msg!("consumer group `{}` is {} behind in {}", printable(&group.name), duration(seconds), queue.describe());
+    let mut finding = Diagnostic::new(severity, CODE, message)
+        .help(msg!("add consumers or consumer threads, or find out what slows them down"));
+    if let Some(flow) = group.flow {
+        finding = finding.note(msg!(
+            "during the snapshot, {} messages arrived and {} were consumed",
+            flow.produced.saturating_add(flow.retried),
+            flow.consumed
+        ));
+    } else if !is_problem {
+        let reason = msg!("the snapshot does not show whether these consumer groups are catching up");
+        topology.record_missing(outcome, reason, &group.name);
+    }
+    if is_problem { outcome.report_consumer(&group.name, finding) } else { outcome.report(finding) }
+}
+
+fn check_broadcasting(topology: &Topology<'_>, group: &ConsumerGroup, clients: &[Client], outcome: &mut Outcome) {
+    if clients.iter().any(|client| client.overdue.is_none()) {
+        let reason = msg!("the offsets of these broadcasting consumer groups are unknown");
+        topology.record_missing(outcome, reason, &group.name);
+    }
+    match clients.iter().filter_map(|client| Some((client.overdue?, &client.id))).max() {
+        None => {}
+        Some((0, _)) => outcome.pass(),
+        Some((count, id)) => {
+            let message = msg!(
+                "broadcasting client `{}` of consumer group `{}` is more than {} behind",
+                printable(id),
+                printable(&group.name),
+                duration(OVERDUE_SECONDS)
+            );
+            let finding = Diagnostic::warning(CODE, message).note(msg!("overdue messages: {}", count)).help(msg!(
+                "look for a blocked thread or a message that keeps failing: `{}`",
+                group.mqadmin("consumerStatus") + " -s"
+            ));
+            outcome.report_consumer(&group.name, finding);
+        }
+    }
+}
