@@ -114,11 +114,15 @@ struct Section {
 
 /// Returns one section per effect, followed by a section for the unassessed changes, if there are any.
 fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
-    let effects = assessment.plan.effects.iter();
+    let effects = assessment.plan.effects.iter().enumerate();
     let mut sections: Vec<Section> = effects
-        .map(|effect| Section {
+        .map(|(index, effect)| Section {
             heading: translate_sentence(&effect.message, language),
-            lines: effect_detail_lines(effect, language),
+            lines: effect_detail_lines(
+                effect,
+                assessment.printed_changes.get(index).unwrap_or(&effect.changes),
+                language,
+            ),
         })
         .collect();
     if !assessment.not_assessed.is_empty() {
@@ -132,13 +136,13 @@ fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
 
 /// Returns the lines below an effect's heading: its objects, changes, help, commands and guide. Long lists end with
 /// `… +N`, the number of omitted entries.
-fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
+fn effect_detail_lines(effect: &Effect, changes: &[String], language: Language) -> Vec<String> {
     let mut lines = Vec::new();
     let objects = truncated_labels(&effect.objects, language).collect::<Vec<_>>().join(", ");
     if !objects.is_empty() {
         lines.push(objects);
     }
-    lines.extend(truncated_labels(&effect.changes, language).map(|change| format!("  {change}")));
+    lines.extend(truncated_labels(changes, language).map(|change| format!("  {change}")));
     lines.extend(effect.help.iter().map(|help| translate_sentence(help, language)));
     lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
     lines.extend(effect.guide.map(|guide| GUIDE_LINK.format(language, &[guide])));

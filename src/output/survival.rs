@@ -353,7 +353,7 @@ pub fn report_json(assessment: &Assessment) -> String {
         text: assumptions::describe(assumption, Language::English),
     };
     let entries: Vec<AssumptionEntry<'_>> = assessment.assumptions.iter().map(entry).collect();
-    json::document(&Report {
+    let report = Report {
         answer: OutcomeEntry::new(assessment.outcome()),
         conditional: entries.iter().any(|entry| entry.condition),
         pause_measured: assessment.is_pause_measured,
@@ -363,5 +363,21 @@ pub fn report_json(assessment: &Assessment) -> String {
         any_zone: assessment.any_zone.as_ref(),
         pending_pods: &assessment.pending,
         assumptions: entries,
-    })
+    };
+    if !assessment.is_pause_unknown {
+        return json::document(&report);
+    }
+    let mut report = serde_json::to_value(report).unwrap_or_default();
+    clear_pause(&mut report);
+    for group in report.get_mut("groups").and_then(serde_json::Value::as_array_mut).into_iter().flatten() {
+        clear_pause(group);
+    }
+    json::document(&report)
+}
+
+/// Replaces the length of a pause with `null`. An outcome without a pause keeps its 0.
+fn clear_pause(outcome: &mut serde_json::Value) {
+    if let Some(pause) = outcome.get_mut("pause").filter(|pause| **pause != 0) {
+        pause.take();
+    }
 }

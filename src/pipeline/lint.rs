@@ -157,7 +157,12 @@ pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
 pub(super) fn load_survival_setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let loaded = load(sources, files);
     let LoadedInput { inventory, trees, config_files, .. } = &loaded;
-    let mut setup = Setup::from_manifests(inventory, sources, &connectivity::clusters(inventory, trees));
+    let mut setup = Setup::from_manifests(
+        inventory,
+        sources,
+        &connectivity::clusters(inventory, trees),
+        &connectivity::isolated_pods(inventory, trees),
+    );
     let mut findings = lint::check_model(setup.model());
     findings.extend(lint::check_manifests(inventory, sources, trees, config_files).findings);
     setup.add_findings(&lint::root_causes(&findings), &lint::MESSAGE_LOSS_CODES);

@@ -77,7 +77,7 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns true if no address in the semicolon-separated `list` can resolve to a server with this role.
-    fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
+    pub(super) fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
         // A controller can be embedded in a name server.
         let has_role = |(index, _): &(usize, u16)| {
             self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role()))

@@ -31,24 +31,24 @@ pub(crate) struct BlockedConnection {
 }
 
 /// A connection that a server must be able to open to another server.
-struct RequiredConnection {
+pub(super) struct RequiredConnection {
     /// The index of the destination in `Topology::servers`.
-    to: usize,
+    pub(super) to: usize,
     /// The role that the destination has in this connection.
-    role: Role,
+    pub(super) role: Role,
     /// The container port, if it is known.
-    port: Option<u16>,
+    pub(super) port: Option<u16>,
     /// True if the source must resolve the destination through DNS, so its DNS queries must be allowed too.
-    needs_dns: bool,
+    pub(super) needs_dns: bool,
     /// True if the connection goes through a node port or a load balancer, which can apply NAT.
     may_use_nat: bool,
     /// False if the destination was inferred from the namespace, because the configuration does not name it.
-    is_certain: bool,
+    pub(super) is_certain: bool,
 }
 
 /// Lookup tables for connection destinations. Each `usize` is an index into `Topology::servers`.
 #[derive(Default)]
-struct ServerIndex<'a> {
+pub(super) struct ServerIndex<'a> {
     name_servers_by_namespace: BTreeMap<Option<&'a str>, Vec<usize>>,
     /// Brokers by the name server workload that they register with.
     brokers_by_name_server: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
@@ -147,7 +147,7 @@ pub(super) fn cut_off_workloads<'b>(
 }
 
 /// Decides a connection from the egress policies of `from` and the ingress policies of `to`.
-fn decide_connection<'p>(
+pub(super) fn decide_connection<'p>(
     policies: &'p Policies,
     from: &Pod<'_>,
     to: &Pod<'_>,
@@ -166,7 +166,7 @@ fn decide_connection<'p>(
 }
 
 impl<'a> ServerIndex<'a> {
-    fn new(topology: &Topology<'a>) -> Self {
+    pub(super) fn new(topology: &Topology<'a>) -> Self {
         let mut server_index = Self::default();
         let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role() == role);
         for (index, server) in with_role(Role::NameServer) {
@@ -185,7 +185,7 @@ impl<'a> ServerIndex<'a> {
     }
 
     /// Returns the connections that the server `from` must be able to open, according to its role and config.
-    fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
+    pub(super) fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let peers = |key: &str, role| {
             let list = from.setting(key).unwrap_or_default();
             // A Raft peer is `ID-HOST:PORT`.

@@ -11,6 +11,7 @@ mod components;
 mod connections;
 mod endpoints;
 mod obstacles;
+mod peers;
 mod policy;
 mod reasons;
 mod route;
@@ -22,6 +23,7 @@ mod values;
 
 pub(crate) use closed_ports::ClosedPort;
 pub(crate) use connections::BlockedConnection;
+pub(crate) use peers::IsolatedPod;
 pub(crate) use policy::DNS_PORT;
 
 use crate::analysis::discovery::Inventory;
@@ -105,4 +107,10 @@ pub(crate) fn denied_traffic(inventory: &Inventory, documents: &[Node]) -> (Vec<
     let topology = Topology::new(inventory, documents);
     let policies = Policies::new(documents, topology.servers.len());
     (connections::find_blocked(&topology, &policies), closed_ports::find_all(&topology, &policies))
+}
+
+/// Returns the Pods whose servers are cut off from their peers, or may be.
+pub(crate) fn isolated_pods(inventory: &Inventory, documents: &[Node]) -> Vec<IsolatedPod> {
+    let topology = Topology::new(inventory, documents);
+    peers::Peers::new(&topology, &Policies::new(documents, topology.servers.len())).isolated_pods(&topology)
 }

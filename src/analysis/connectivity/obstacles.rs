@@ -4,6 +4,7 @@
 use std::net::IpAddr;
 
 use super::connections::{BlockedConnection, cut_off_workloads};
+use super::peers::{Link, Peers};
 use super::policy::{Decision, Peer, Pod, Policies};
 use super::reasons;
 use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
@@ -69,6 +70,38 @@ fn combine_pod_checks(checks: impl Iterator<Item = CheckResult>) -> CheckResult 
     })
 }
 
+fn with_destination(mut obstacle: Obstacle, connection: &BlockedConnection) -> Obstacle {
+    obstacle.objects.push(format!("{}:{}", connection.to, connection.port));
+    obstacle
+}
+
+/// Checks that masters can be elected, and that the replicas for which they wait can connect.
+fn check_write_path(topology: &Topology<'_>, peers: &Peers, blocked: &[BlockedConnection]) -> CheckResult {
+    let [to_controllers, to_brokers] = [Role::Controller, Role::Broker].map(|role| {
+        blocked.iter().find(|denied| denied.is_certain && denied.from_role == Role::Broker && denied.to_role == role)
+    });
+    let mut checks = Vec::new();
+    for (index, broker) in topology.servers.iter().enumerate() {
+        if broker.role() != Role::Broker || (broker.is_slave() && !broker.has_master_election()) {
+            continue;
+        }
+        let (reason, denied) =
+            if to_controllers.is_some() && peers.outgoing.get(&(index, Role::Controller)) == Some(&Link::Broken) {
+                (reasons::NO_ELECTION, to_controllers)
+            } else if peers.incoming.get(&(index, Role::Broker)) == Some(&Link::Broken) && broker.needs_replica() {
+                (reasons::NO_REPLICATION, to_brokers)
+            } else {
+                checks.push(None);
+                continue;
+            };
+        checks.push(Some(match denied {
+            Some(connection) => with_destination(blocked_by(reason, &connection.policy), connection),
+            None => blocked_by(reason, &broker.workload.identity),
+        }));
+    }
+    combine_pod_checks(checks.into_iter())
+}
+
 impl<'t, 'a> ReachabilityChecker<'t, 'a> {
     /// Runs the checks that do not depend on the client's location: those for the whole cluster, and for the proxies.
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
@@ -78,8 +111,14 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let mut checker = Self { topology, policies, has_exposed_broker, cluster_obstacle: None, proxy_obstacle: None };
         let check_outgoing = |roles: &[Role]| {
             let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
-            let policies = outgoing.map(|connection| &connection.policy);
-            combine_checks(policies.map(|policy| Some(maybe_blocked_by(reasons::POLICY_BETWEEN_COMPONENTS, policy))))
+            combine_checks(outgoing.map(|connection| {
+                let reason = if connection.is_certain {
+                    reasons::POLICY_DENIES_COMPONENTS
+                } else {
+                    reasons::POLICY_BETWEEN_COMPONENTS
+                };
+                Some(with_destination(maybe_blocked_by(reason, &connection.policy), connection))
+            }))
         };
         let check_name_servers = |role: Role| {
             let cut_off = cut_off_workloads(topology, blocked, role, Role::NameServer);
@@ -101,6 +140,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             combine_pod_checks(
                 topology.servers_with_role(Role::Broker).map(|broker| topology.check_controller_list(broker)),
             ),
+            check_write_path(topology, &Peers::new(topology, policies), blocked),
             topology.check_unique_addresses(),
             check_outgoing(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
@@ -178,6 +218,9 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
     /// Returns the network path from a client at `position` to a listener, or the obstacle if no path is known to work.
     fn resolve_hop(&self, server: &Server<'a>, listener: Listener, position: Position) -> Result<Hop<'a>, Obstacle> {
         let identity = &server.workload.identity;
+        if server.binds_loopback() {
+            return Err(blocked_by(reasons::BINDS_LOOPBACK, identity));
+        }
         let is_broker = server.role() == Role::Broker;
         let reason = if is_broker { reasons::UNKNOWN_ADDRESS } else { reasons::UNKNOWN_PORT };
         let port = server.port(listener).ok_or_else(|| maybe_blocked_by(reason, identity))?;
@@ -391,7 +434,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
 }
 
 /// Returns false for a loopback, unspecified or malformed host, which no other machine can connect to.
-fn is_routable(host: &str) -> bool {
+pub(super) fn is_routable(host: &str) -> bool {
     match host.parse::<IpAddr>() {
         Ok(address) => !address.is_loopback() && !address.is_unspecified(),
         Err(_) => is_host(host) && host != "localhost" && !host.contains(':'),

@@ -32,8 +32,8 @@ pub(super) const POLICY_MAY_DENY: ObstacleReason = ObstacleReason {
 
 pub(super) const POLICY_BETWEEN_COMPONENTS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "a network policy denies, or may deny, a connection between RocketMQ's components",
-        "网络策略拒绝或可能拒绝 RocketMQ 组件之间的连接",
+        "a network policy may deny a connection between RocketMQ's components",
+        "网络策略可能拒绝 RocketMQ 组件之间的连接",
     ),
     remedy: Some(Localized(
         "allow DNS and the ports that `rmq addresses` lists between the components",
@@ -301,4 +301,42 @@ pub(super) const PARTIAL_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
         "list every name server Pod in `namesrvAddr`",
         "在 `namesrvAddr` 中列出每个 NameServer Pod",
     )),
+};
+
+pub(super) const POLICY_DENIES_COMPONENTS: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "a network policy denies a connection between RocketMQ's components",
+        "网络策略拒绝了 RocketMQ 组件之间的连接",
+    ),
+    ..POLICY_BETWEEN_COMPONENTS
+};
+
+pub(super) const NO_REPLICATION: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "every send fails: the master needs a replica, and none can connect to it",
+        "所有发送都会失败：主 Broker 需要副本，但没有副本能连接它",
+    ),
+    remedy: Some(Localized(
+        "allow the replication port between the brokers, and check their `brokerIP2`",
+        "请在 Broker 之间放行复制端口，并检查它们的 `brokerIP2`",
+    )),
+};
+
+pub(super) const NO_ELECTION: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "every send fails: brokers cannot connect to the controllers, so no master is elected",
+        "所有发送都会失败：Broker 无法连接控制器，因此选不出主 Broker",
+    ),
+    remedy: Some(Localized(
+        "allow the controllers' port, and check `controllerAddr`",
+        "请放行控制器的端口，并检查 `controllerAddr`",
+    )),
+};
+
+pub(super) const BINDS_LOOPBACK: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "`bindAddress` is a loopback address, so the server accepts no connection from other Pods",
+        "`bindAddress` 是回环地址，服务端不接受来自其他 Pod 的连接",
+    ),
+    remedy: Some(Localized("remove `bindAddress`", "请删除 `bindAddress`")),
 };

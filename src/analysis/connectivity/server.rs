@@ -1,13 +1,14 @@
 //! One RocketMQ process in one Pod: its ports, labels and configuration.
 
 use std::borrow::Cow;
+use std::net::IpAddr;
 
 use crate::analysis::discovery::{
-    Config, DiscoveredComponent, ELECTION_KEYS, Environment, Inventory, Labels, ListenPorts, POD_NAME, Service,
+    Config, DiscoveredComponent, ELECTION_KEYS, Environment, Image, Inventory, Labels, ListenPorts, POD_NAME, Service,
     ServicePort, Variable, Workload,
 };
 use crate::cluster::{Listener, Role};
-use crate::rocketmq::ports;
+use crate::rocketmq::{Version, ports};
 
 /// A RocketMQ process. A StatefulSet has one `Server` per Pod; other workloads have one for all their Pods.
 pub(super) struct Server<'a> {
@@ -101,6 +102,23 @@ impl<'a> Server<'a> {
     /// Returns true if the server's config file is known, so a key that is absent from it has its default value.
     pub(super) fn has_readable_config(&self) -> bool {
         !matches!(self.component.config, Config::Unknown(_))
+    }
+
+    /// Returns true if the server accepts connections only from its own Pod. RocketMQ 4 ignores `bindAddress`.
+    pub(super) fn binds_loopback(&self) -> bool {
+        matches!(self.role(), Role::Broker | Role::NameServer)
+            && self.component.image().and_then(Image::version).is_none_or(Version::is_v5)
+            && self.setting("bindAddress").is_some_and(|host| {
+                host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+            })
+    }
+
+    /// Returns true for a broker that acknowledges a message only after another broker has it.
+    pub(super) fn needs_replica(&self) -> bool {
+        let key = if self.is_enabled("enableControllerMode") { "minInSyncReplicas" } else { "inSyncReplicas" };
+        let is_synchronous = self.has_master_election() || self.setting("brokerRole").as_deref() == Some("SYNC_MASTER");
+        self.is_enabled("enableDLegerCommitLog")
+            || (is_synchronous && self.setting(key).and_then(|count| count.parse::<u32>().ok()) > Some(1))
     }
 
     /// Returns true for a broker whose group elects its master.

@@ -68,6 +68,11 @@ impl Expression {
             "NotIn" => !is_in,
             "Exists" => value.is_some(),
             "DoesNotExist" => value.is_none(),
+            // Only node affinity has these two.
+            "Gt" | "Lt" => match [value, self.values.first()].map(|text| text?.parse::<i64>().ok()) {
+                [Some(actual), Some(bound)] => actual != bound && (actual > bound) == (self.operator == "Gt"),
+                _ => false,
+            },
             _ => false,
         }
     }

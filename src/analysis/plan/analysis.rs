@@ -1,8 +1,9 @@
 //! Runs the analyses behind `rmq lint`, `rmq survives` and `rmq addresses` on one set of manifests, for later
 //! comparison.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::config::PERM_WRITE;
 use super::findings::{Finding, FindingCollector};
 use crate::analysis::connectivity::{self, BlockedConnection};
 use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
@@ -26,6 +27,8 @@ pub(super) struct Analysis {
     /// The connections between components that NetworkPolicies deny.
     pub(super) blocked: Vec<BlockedConnection>,
     pub(super) groups: Vec<ReplicaGroup>,
+    /// The Pods that are cut off from their peers, by [`pod_key`].
+    isolated: BTreeSet<String>,
     /// The index in `groups` of each broker Pod, by [`pod_key`].
     group_by_pod_key: BTreeMap<String, usize>,
     /// The index in `groups` by Pod name alone, because the old or the new manifests may omit the namespace.
@@ -62,6 +65,8 @@ pub(super) struct ReplicaGroup {
     pub(super) mode: Mode,
     /// How many brokers must run for the group to accept messages.
     pub(super) quorum: u32,
+    pub(super) has_learners: bool,
+    pub(super) is_read_only: bool,
 }
 
 impl ReplicaGroup {
@@ -106,13 +111,18 @@ impl Analysis {
             },
             ..Self::default()
         };
+        let mut status = survival::Status::default();
+        for pod in connectivity::isolated_pods(inventory, &objects).into_iter().filter(|pod| pod.is_certain) {
+            analysis.isolated.insert(format!("{}/{}", pod.namespace.unwrap_or_default(), pod.name));
+            status.isolated.insert(pod.name);
+        }
         // The parsed objects are the largest allocation, so they are freed before the model is built.
         let object_offsets: Vec<_> =
             objects.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
         let model = Model::from_manifests(inventory, sources);
         lint::check_model(&model).iter().for_each(|finding| findings.add(finding));
         analysis.findings = findings.finish(&object_offsets);
-        analysis.node_failure = survival::outcome(&model, &Failure::OneNode).ok();
+        analysis.node_failure = survival::outcome_from(&model, &status, &Failure::OneNode).ok();
         let has_login = |component: &DiscoveredComponent| {
             component.container.as_ref().is_none_or(|container| container.asks_for_login)
                 || inventory.may_require_login(component)
@@ -124,8 +134,11 @@ impl Analysis {
             .iter()
             .filter(|component| component.role == Role::Broker)
             .filter_map(|component| inventory.workload(component));
-        analysis.is_measured =
-            survival::is_measured(&model) && brokers.all(|workload| inventory.has_coordinator(workload));
+        analysis.is_measured = survival::is_measured(&model)
+            && !components
+                .iter()
+                .any(|component| survival::has_slow_timers(|key| inventory.pod_setting(component, 0, key)))
+            && brokers.all(|workload| inventory.has_coordinator(workload));
         analysis.add_groups(inventory, &model);
         analysis
     }
@@ -153,6 +166,15 @@ impl Analysis {
                     pods: pod_group.pods.clone(),
                     mode: *mode,
                     quorum: write_quorum.needs,
+                    is_read_only: brokers.config.iter().flatten().any(|entry| {
+                        *entry.key == "brokerPermission"
+                            && entry.value.trim().parse().is_ok_and(|bits: u64| bits & PERM_WRITE == 0)
+                    }),
+                    has_learners: brokers
+                        .config
+                        .iter()
+                        .flatten()
+                        .any(|entry| *entry.key == "asyncLearner" && *entry.value == "true"),
                 });
             }
         }
@@ -168,6 +190,10 @@ impl Analysis {
             self.group_by_pod_key.get(&pod_key(workload, pod)).or_else(find_without_namespace)
         };
         self.groups.get(*index?)
+    }
+
+    pub(super) fn is_isolated(&self, workload: &Workload, pod: &str) -> bool {
+        self.isolated.contains(&pod_key(workload, pod))
     }
 
     /// Returns the index and the broker group of the Pod named `pod` in the namespace of `workload`.

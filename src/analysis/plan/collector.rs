@@ -96,6 +96,14 @@ impl EffectCollector {
             let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
             self.result.notable = self.entries.iter().position(is_notable);
         }
+        let mut explained = self.result.not_assessed.iter().map(|note| &note.change).collect_set();
+        explained
+            .extend(self.entries.iter().filter(|entry| !is_routine(entry)).flat_map(|entry| &entry.effect.changes));
+        for entry in &self.entries {
+            let changes =
+                entry.effect.changes.iter().filter(|change| !is_routine(entry) || !explained.contains(change));
+            self.result.printed_changes.push(changes.cloned().collect());
+        }
         let listed_objects: BTreeSet<&String> =
             self.entries.iter().flat_map(|entry| &entry.effect.objects).collect_set();
         self.result.plan.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();

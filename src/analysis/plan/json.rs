@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::analysis::discovery::{Expression, Labels, Selector};
+use crate::k8s::Quantity;
 
 /// The `null` that lookups return for an absent field.
 pub(super) static ABSENT: Value = Value::Null;
@@ -101,4 +102,9 @@ pub(super) fn parse_selector(value: &Value) -> Selector {
     };
     let expressions = value.items("matchExpressions").iter().filter_map(expression).collect();
     Selector { labels: parse_labels(value.at("matchLabels")), expressions }
+}
+
+/// Reads a Kubernetes quantity, in thousandths.
+pub(super) fn milli(value: &Value) -> Option<u64> {
+    Some(Quantity::parse(&scalar_to_string(value)?)?.milli())
 }

@@ -1,14 +1,9 @@
-//! Handles live objects (`kubectl get` output): reads their status, and ignores fields that an apply does not change.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! Handles live objects (`kubectl get` output): ignores fields that an apply does not change.
 
 use serde_json::Value;
 
 use super::diff::{Change, PathSegment};
-use super::json::{Lookup, scalar_to_string, to_u32};
-use crate::k8s::Quantity;
-use crate::k8s::documents::Identity;
-use crate::k8s::topology::ZONE_LABEL;
+use super::json::Lookup;
 
 const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -33,120 +28,6 @@ const TOOL_KEY_PREFIXES: [&str; 18] = [
     "reloader.stakater.com/last-reloaded-from",
     "service.kubernetes.io/",
 ];
-
-/// The state of a running cluster.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Status {
-    /// The number of ready Pods of each workload that reports it.
-    ready: BTreeMap<Identity, u32>,
-    /// The workloads with an unfinished rollout: `currentRevision` differs from `updateRevision`.
-    outdated: BTreeSet<Identity>,
-    /// The node of each Pod, by Pod name.
-    pub(super) node_by_pod: BTreeMap<String, String>,
-    /// The node of each Pod, by namespace and Pod name.
-    node_by_namespaced_pod: BTreeMap<(Option<String>, String), String>,
-    /// The zone of each node that has a zone label.
-    pub(super) zone_by_node: BTreeMap<String, String>,
-    /// For each zone, whether one of its nodes accepts new Pods.
-    is_zone_schedulable: BTreeMap<String, bool>,
-    has_node_without_zone: bool,
-    pub(super) cordoned_nodes: BTreeSet<String>,
-    /// How many nodes accept new Pods.
-    pub(super) schedulable_nodes: u32,
-    /// The highest allocatable CPU and memory of any node, in thousandths.
-    pub(super) max_allocatable: BTreeMap<String, u64>,
-    /// The Service that holds each node port.
-    pub(super) node_ports: BTreeMap<u32, Identity>,
-}
-
-impl Status {
-    /// Records the live state of a Node, Pod, Service, StatefulSet or Deployment.
-    pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
-        match identity.kind.as_str() {
-            "Node" => self.record_node(&identity.name, object),
-            "Pod" => {
-                let Some(node) = object.text("spec.nodeName") else { return };
-                self.node_by_pod.insert(identity.name.clone(), node.to_owned());
-                self.node_by_namespaced_pod
-                    .insert((identity.namespace.clone(), identity.name.clone()), node.to_owned());
-            }
-            "Service" => {
-                let ports = object.items("spec.ports").iter().filter_map(|port| to_u32(port.at("nodePort")));
-                self.node_ports.extend(ports.map(|port| (port, identity.clone())));
-            }
-            "StatefulSet" | "Deployment" => {
-                // The API server omits `readyReplicas` when it is 0.
-                let has_pods = to_u32(object.at("status.replicas")).is_some_and(|pods| pods > 0);
-                let ready = to_u32(object.at("status.readyReplicas")).or(has_pods.then_some(0));
-                self.ready.extend(ready.map(|ready| (identity.clone(), ready)));
-                if object.at("status.currentRevision") != object.at("status.updateRevision") {
-                    self.outdated.insert(identity.clone());
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// Records the zone of the Node `name`, and either that it is cordoned or how much it can allocate.
-    fn record_node(&mut self, name: &str, node: &Value) {
-        self.record_zone(name, node);
-        if node.at("spec.unschedulable") == true {
-            self.cordoned_nodes.insert(name.to_owned());
-            return;
-        }
-        self.schedulable_nodes += 1;
-        for (resource, value) in node.at("status.allocatable").as_object().into_iter().flatten() {
-            let quantity = scalar_to_string(value).as_deref().and_then(Quantity::parse);
-            let amount = quantity.map_or(0, |quantity| quantity.milli());
-            let max = self.max_allocatable.entry(resource.clone()).or_default();
-            *max = amount.max(*max);
-        }
-    }
-
-    /// Records the zone of the Node `name`, and whether that zone has a schedulable node.
-    fn record_zone(&mut self, name: &str, node: &Value) {
-        let Some(zone) = node.at("metadata.labels").field(ZONE_LABEL).as_str() else {
-            self.has_node_without_zone = true;
-            return;
-        };
-        self.zone_by_node.insert(name.to_owned(), zone.to_owned());
-        let is_node_schedulable = node.at("spec.unschedulable") != true;
-        *self.is_zone_schedulable.entry(zone.to_owned()).or_default() |= is_node_schedulable;
-    }
-
-    pub(super) fn has_nodes(&self) -> bool {
-        self.has_node_without_zone || !self.zone_by_node.is_empty()
-    }
-
-    /// Returns true if the input has Nodes, and each of them has a zone label.
-    pub(super) fn are_all_nodes_in_zones(&self) -> bool {
-        self.has_nodes() && !self.has_node_without_zone
-    }
-
-    pub(super) fn zone_count(&self) -> usize {
-        self.is_zone_schedulable.len()
-    }
-
-    /// Returns true if all nodes of some zone are cordoned.
-    pub(super) fn has_cordoned_zone(&self) -> bool {
-        self.is_zone_schedulable.values().any(|is_schedulable| !is_schedulable)
-    }
-
-    pub(super) fn zone_of_pod(&self, namespace: Option<&str>, pod: &str) -> Option<&str> {
-        let node = self.node_by_namespaced_pod.get(&(namespace.map(str::to_owned), pod.to_owned()))?;
-        self.zone_by_node.get(node).map(String::as_str)
-    }
-
-    /// Returns how many of a workload's Pods are reported as not ready.
-    pub(super) fn unready_pod_count(&self, workload: &Identity, replicas: u32) -> u32 {
-        self.ready.get(workload).map_or(0, |ready| replicas.saturating_sub(*ready))
-    }
-
-    /// Returns true if the status shows that no Pod of the workload is waiting for an update.
-    pub(super) fn is_up_to_date(&self, workload: &Identity) -> bool {
-        self.ready.contains_key(workload) && !self.outdated.contains(workload)
-    }
-}
 
 /// Returns true for an object that Kubernetes or a controller creates, and that applying manifests does not change.
 pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {

@@ -20,7 +20,9 @@ mod input;
 mod json;
 mod live;
 mod objects;
+mod outage;
 mod outcome;
+mod quota;
 mod rejection;
 mod related;
 mod retention;
@@ -28,6 +30,7 @@ mod rollout;
 mod routing;
 mod security;
 mod side;
+mod state;
 mod topics;
 mod transition;
 mod verdict;
@@ -122,6 +125,9 @@ pub struct Assessment {
     /// The index of a second effect to show in the summary line. Set only if the first effect is a routine restart.
     #[serde(skip)]
     pub(crate) notable: Option<usize>,
+    /// For each effect, the changes that the text lists: a restart omits those that are listed elsewhere.
+    #[serde(skip)]
+    pub(crate) printed_changes: Vec<Vec<String>>,
 }
 
 /// A change without a known effect: either harmless or not assessed.
@@ -164,6 +170,7 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     objects::assess(&comparison, &mut transition, &mut collector);
     topics::assess(&comparison, &mut collector);
     retention::assess(&comparison, &mut collector);
+    quota::assess(&comparison, &mut collector);
     // Skip the regression checks if nothing changed: live objects and their source manifests can lint differently.
     if collector.has_differences() {
         outcome::assess(&comparison, &transition, &mut collector);

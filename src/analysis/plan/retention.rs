@@ -163,6 +163,9 @@ pub(super) fn unexpanded_volume_warning(pair: &ObjectPair<'_>) -> Option<Message
 /// Assesses a higher `fileReservedTime`.
 pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
     let Some(traffic) = Traffic::find(pair.new.side, &pair.new.object.identity) else {
+        if RetentionSettings::read(&pair.new).is_some_and(|store| !store.deletes_early) {
+            return unknown(msg!("these brokers reject messages if the volume fills up, which depends on `traffic`"));
+        }
         return Verdict::Harmless("messages are kept longer, provided that the volume holds them");
     };
     let Some(store) = RetentionSettings::read(&pair.new).filter(|store| store.retention.is_volume_size_known) else {

@@ -2,18 +2,18 @@
 //!
 //! All workloads are assumed to roll out at the same time, each with its own update strategy and new replica count.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde_json::Value;
 
-use super::analysis::ReplicaGroup;
 use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{self, Lookup};
+use super::outage::{PodCount, RolloutOutage};
 use super::side::label;
+use super::verdict::unknown;
 use super::{Effect, Severity, forwarding};
 use crate::analysis::discovery::Workload;
+use crate::analysis::survival::Reason;
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 
@@ -68,7 +68,7 @@ impl Strategy {
 /// A workload whose Pods are replaced.
 pub(super) struct Rollout<'a> {
     old: &'a Workload,
-    new: &'a Workload,
+    pub(super) new: &'a Workload,
     strategy: Strategy,
     /// The changes that cause the restart, as lines for the plan.
     changes: Vec<String>,
@@ -122,15 +122,10 @@ impl<'a> Rollout<'a> {
         }
     }
 
-    /// Returns the maximum number of Pods that are down at once, including those that are already unready.
-    fn max_pods_down(&self, comparison: &Comparison<'_>) -> u32 {
-        let Strategy::Rolling { partition, unavailable } = self.strategy else { return 0 };
-        let replaced = self.old.count().min(self.new.count()).saturating_sub(partition);
-        unavailable.min(replaced).saturating_add(self.unready_pod_count(comparison))
-    }
-
-    fn unready_pod_count(&self, comparison: &Comparison<'_>) -> u32 {
-        comparison.old.status.unready_pod_count(&self.old.identity, self.old.count())
+    /// Returns the lowest ordinal that is replaced, and the number of Pods that stop at once.
+    pub(super) fn batch(&self) -> (u32, u32) {
+        let Strategy::Rolling { partition, unavailable } = self.strategy else { return (0, 0) };
+        (partition, unavailable.min(self.old.count().min(self.new.count()).saturating_sub(partition)))
     }
 }
 
@@ -155,114 +150,46 @@ fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
         && group.is_some_and(|(_, group)| group.quorum == 2)
 }
 
-/// Which servers are down at the worst moment of all concurrent rollouts.
-struct RolloutOutage<'a> {
-    comparison: &'a Comparison<'a>,
-    /// The number of Pods that are down in each broker group, keyed by the group's index.
-    down_by_group: BTreeMap<usize, u32>,
-    /// The broker groups whose master restarts without a failover.
-    masterless_groups: BTreeSet<usize>,
-    /// For each role, the total number of Pods and the number that are down.
-    pods_by_role: BTreeMap<Role, (u32, u32)>,
-    /// The namespaces in which some broker group always accepts messages.
-    writable_namespaces: BTreeSet<Option<&'a String>>,
-}
-
-impl<'a> RolloutOutage<'a> {
-    /// Counts the Pods that are down if all `rollouts` run at once, and finds the broker groups that stay writable.
-    fn new(comparison: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
-        let mut outage = Self {
-            comparison,
-            down_by_group: BTreeMap::new(),
-            masterless_groups: BTreeSet::new(),
-            pods_by_role: BTreeMap::new(),
-            writable_namespaces: BTreeSet::new(),
-        };
-        for component in &comparison.new.inventory.parts {
-            let (total, _) = outage.pods_by_role.entry(component.role).or_default();
-            *total = total.saturating_add(comparison.new.inventory.workload(component).map_or(0, Workload::count));
-        }
-        for rollout in rollouts {
-            let pods_down = rollout.max_pods_down(comparison);
-            for component in comparison.new.inventory.components_of(rollout.new) {
-                let (_, role_down) = outage.pods_by_role.entry(component.role).or_default();
-                *role_down = role_down.saturating_add(pods_down);
-            }
-            // Without failover, the master has the lowest ordinal, so assume the worst case: count Pods as down from
-            // the lowest updated ordinal (`partition`) upwards. Any remainder is unready Pods below the partition.
-            let first_updated = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
-            let ordinals = (first_updated..rollout.new.pods()).chain(0..first_updated);
-            for ordinal in ordinals.take(usize::try_from(pods_down).unwrap_or(usize::MAX)) {
-                let pod = rollout.new.pod_name(ordinal);
-                let Some((index, group)) = comparison.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
-                *outage.down_by_group.entry(index).or_default() += 1;
-                if group.is_static_master(&pod) {
-                    outage.masterless_groups.insert(index);
-                }
-            }
-        }
-        let groups = comparison.new.analysis.groups.iter().enumerate();
-        let writable_namespaces: Vec<_> = groups
-            .filter(|(index, group)| !outage.is_group_unwritable(*index, group))
-            .map(|(_, group)| group.namespace.as_ref())
-            .collect();
-        outage.writable_namespaces.extend(writable_namespaces);
-        outage
-    }
-
-    /// Returns true if the broker group at `index` loses its master without a failover, or loses its write quorum.
-    fn is_group_unwritable(&self, index: usize, group: &ReplicaGroup) -> bool {
-        self.masterless_groups.contains(&index)
-            || group.size().saturating_sub(self.down_by_group.get(&index).copied().unwrap_or(0)) < group.quorum
-    }
-
-    /// Returns how many Pods of a role exist, and how many of them stay up.
-    fn total_and_running_pods(&self, role: Role) -> (u32, u32) {
-        self.pods_by_role.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
-    }
-
+impl RolloutOutage<'_> {
     /// Returns the effect of one broker rollout on producers. `show_measured_pause` lets the message quote the
-    /// benchmark. If masters fail over, the rollout's notes are added to `help`.
+    /// benchmark. If masters fail over, the rollout's notes are added to `help`. `None` is an unknown effect.
     fn assess_broker_restart(
         &self,
         rollout: &Rollout<'_>,
         show_measured_pause: bool,
         help: &mut Vec<Message>,
-    ) -> (Severity, Message) {
+    ) -> Option<(Severity, Message)> {
         let new = rollout.new;
         if rollout.strategy.max_unavailable() == 0 {
-            return assess_broker_surge(self.comparison, new);
+            return Some(assess_broker_surge(self.comparison, new));
         }
         let groups: Option<Vec<_>> = (0..new.pods())
             .map(|ordinal| self.comparison.new.analysis.group_of_pod(new, &new.pod_name(ordinal)))
             .collect();
         let Some(groups) = groups else {
-            let (_, running_brokers) = self.total_and_running_pods(Role::Broker);
-            return if running_brokers == 0 {
-                (Severity::Stop, msg!("Producers cannot send while brokers restart"))
-            } else {
-                (
-                    Severity::Restart,
-                    msg!("Brokers restart; the manifests do not show whether other brokers accept messages meanwhile"),
-                )
-            };
+            let stops_all = self.pods(new.identity.namespace.as_ref(), Role::Broker).running == 0;
+            return stops_all.then(|| (Severity::Stop, msg!("Producers cannot send while brokers restart")));
         };
-        let has_unwritable_group = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
-        if has_unwritable_group {
-            return self.assess_unwritable_groups(rollout);
+        let has_unready = groups.iter().any(|(index, _)| self.impacts.get(index).is_some_and(|impact| impact.down > 0));
+        if let Some(reason) =
+            groups.iter().map(|(index, group)| self.reason(*index, group)).find(|reason| !reason.keeps_sending())
+        {
+            return Some(self.assess_unwritable_groups(rollout, reason, has_unready));
         }
+        let (_, at_once) = rollout.batch();
+        let show_measured_pause = show_measured_pause && at_once == 1 && !has_unready;
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
         if has_failover {
             help.extend_from_slice(&rollout.restart_notes);
         }
         let message = if !has_failover {
             msg!("Broker replicas restart; their master keeps accepting messages")
-        } else if show_measured_pause && rollout.forwards && rollout.max_pods_down(self.comparison) == 1 {
+        } else if show_measured_pause && rollout.forwards {
             msg!(
                 "Brokers restart one at a time. A stopping master forwards requests, so clients with default settings \
                  pause for up to 2 s, and their sends succeed"
             )
-        } else if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 {
+        } else if show_measured_pause && rollout.is_measured {
             msg!(
                 "Brokers restart one at a time. Producers pause when the master restarts: about 2 s, \
                  sometimes up to 14 s, with the recommended client settings"
@@ -273,11 +200,16 @@ impl<'a> RolloutOutage<'a> {
                  measured for this configuration"
             )
         };
-        (Severity::Restart, message)
+        Some((Severity::Restart, message))
     }
 
     /// Returns the effect on producers of a rollout during which some of its broker groups accept no messages.
-    fn assess_unwritable_groups(&self, rollout: &Rollout<'_>) -> (Severity, Message) {
+    fn assess_unwritable_groups(
+        &self,
+        rollout: &Rollout<'_>,
+        reason: Reason,
+        has_unready: bool,
+    ) -> (Severity, Message) {
         let has_writable_group = self.writable_namespaces.contains(&rollout.new.identity.namespace.as_ref());
         if has_writable_group {
             let message = msg!(
@@ -286,7 +218,11 @@ impl<'a> RolloutOutage<'a> {
             );
             return (Severity::Restart, message);
         }
-        let message = if rollout.unready_pod_count(self.comparison) > 0 {
+        let message = if reason == Reason::NoElection {
+            msg!("Producers cannot send while a master restarts: too few controllers are available to elect another")
+        } else if reason == Reason::NoNameServer {
+            msg!("Producers cannot send while a master restarts: no name server is available to announce another")
+        } else if has_unready {
             msg!(
                 "Producers cannot send while brokers restart, because some are already unready. Wait until all \
                  are ready"
@@ -298,14 +234,20 @@ impl<'a> RolloutOutage<'a> {
     }
 
     /// Returns the effect of restarting name servers or controllers. Any other role is treated as a proxy.
-    fn assess_non_broker_restart(&self, role: Role) -> (Severity, Message) {
-        let (total, running) = self.total_and_running_pods(role);
+    fn assess_non_broker_restart(&self, namespace: Option<&String>, role: Role) -> (Severity, Message) {
+        let PodCount { total, running } = self.pods(namespace, role);
         match role {
             Role::NameServer if running == 0 => (
                 Severity::Restart,
                 msg!(
                     "No name server is available during the restart: running clients use their cached routes, and new \
                      clients must wait"
+                ),
+            ),
+            Role::NameServer if total == 1 => (
+                Severity::Restart,
+                msg!(
+                    "The only name server is replaced: new clients find no routes for up to 30 s, until brokers register"
                 ),
             ),
             Role::NameServer => {
@@ -352,12 +294,7 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
 /// the pause.
 pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], collector: &mut EffectCollector) {
     let outage = RolloutOutage::new(comparison, rollouts);
-    let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);
-    let (_, name_servers_up) = outage.total_and_running_pods(Role::NameServer);
-    let are_all_controllers_up = controllers == controllers_up;
-    let show_measured_pause = are_all_controllers_up
-        && name_servers_up > 0
-        && collector.result.not_assessed.is_empty()
+    let is_routine = collector.result.not_assessed.is_empty()
         && collector.worst_severity().is_none_or(|worst| worst < Severity::Clients);
     for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {
         let roles = [Role::Broker, Role::Proxy, Role::NameServer, Role::Controller];
@@ -365,15 +302,25 @@ pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], coll
             continue;
         };
         let mut help = rollout.stall_warnings.clone();
-        let (severity, message) = if role == Role::Broker {
-            outage.assess_broker_restart(rollout, show_measured_pause, &mut help)
+        let (identity, namespace) = (&rollout.new.identity, rollout.new.identity.namespace.as_ref());
+        let object = label(&identity.kind, &identity.name);
+        let controllers = outage.pods(namespace, Role::Controller);
+        let show_measured_pause = is_routine
+            && controllers.running == controllers.total
+            && outage.pods(namespace, Role::NameServer).running > 0;
+        let (severity, message) = if role != Role::Broker {
+            outage.assess_non_broker_restart(namespace, role)
+        } else if let Some(known) = outage.assess_broker_restart(rollout, show_measured_pause, &mut help) {
+            known
         } else {
-            outage.assess_non_broker_restart(role)
+            let reason = msg!("the manifests do not show whether other brokers accept messages meanwhile");
+            collector.record(&object, String::new(), unknown(reason));
+            (Severity::Restart, msg!("Brokers restart"))
         };
         let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());
         effect.help = help;
         effect.guide = (rollout.is_upgrade && role == Role::Broker).then_some("upgrade.md");
         let rank = if role == Role::Broker { Rank::BrokerRollout } else { Rank::Routine };
-        collector.add(rank, &label(&rollout.new.identity.kind, &rollout.new.identity.name), effect);
+        collector.add(rank, &object, effect);
     }
 }

@@ -9,9 +9,10 @@ use serde_json::Value;
 use super::analysis::{Analysis, ObjectCounts};
 use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
-use super::live::{self, Status};
+use super::live;
 use super::related::References;
 use super::retention::Traffic;
+use super::state::Status;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
@@ -202,6 +203,7 @@ impl<'a> Side<'a> {
             "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume" => {
                 instance.is_some() || live::was_applied(live)
             }
+            "ResourceQuota" | "LimitRange" | "PriorityClass" => instance.is_some(),
             _ => true,
         }
     }

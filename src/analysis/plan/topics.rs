@@ -84,6 +84,13 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     }
 }
 
+/// Returns true if the cluster has a topic that can hold ordered messages. Live objects may lack the finished Job.
+pub(super) fn has_fifo_topic(comparison: &Comparison<'_>) -> bool {
+    let declared =
+        read_declarations(comparison.old, comparison.new).or_else(|| read_declarations(comparison.new, comparison.old));
+    declared.iter().flatten().any(|(_, settings)| settings.get(1).is_some_and(|kind| kind == "FIFO" || kind == "MIXED"))
+}
+
 /// Assesses a newly declared topic or consumer group.
 fn assess_addition(settings: &[String]) -> Verdict {
     // A topic's third setting is RocketMQ's permission: 2 allows only producers, and 4 allows only consumers.

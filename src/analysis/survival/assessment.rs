@@ -11,6 +11,8 @@ pub struct Assessment {
     pub(crate) outcome: Outcome,
     /// True if the pause in `outcome` was measured in this configuration, and false if it is an estimate.
     pub(crate) is_pause_measured: bool,
+    /// True if longer timeouts make the pause in `outcome` meaningless, even as an estimate.
+    pub(crate) is_pause_unknown: bool,
     /// Why this failure can lose messages.
     pub(crate) causes: Vec<LossCause>,
     /// The codes of the lint findings that report message loss in this cluster, even if this failure is not the cause.
@@ -124,6 +126,10 @@ pub(crate) enum AssumptionKind {
     UnreadyUnnamed,
     /// The listed Pods cannot be scheduled, so they count as down before the failure.
     Unschedulable,
+    /// The listed Pods are cut off from their peers, so they count as down before the failure.
+    Isolated,
+    /// The listed Pods are assumed to reach their peers, although the input does not show that.
+    PeersReachable,
     /// The listed nodes are cordoned.
     Cordoned,
     /// No required rule spreads the listed workloads across zones, so any of their Pods may be in the failed zone.

@@ -2,9 +2,9 @@
 
 use super::durability::{self, FlushMode, LossCause};
 use super::scenario::{Impact, saturating_u32};
-use super::{GroupOutcome, Messages, Reason, Sending, pause};
+use super::{Availability, GroupOutcome, Messages, Reason, Sending, pause};
 use crate::cluster::Advertised;
-use crate::cluster::model::{Brokers, Known, PodGroup, WriteQuorum};
+use crate::cluster::model::{Brokers, Known, PodGroup};
 use crate::values::Mode;
 
 /// A broker group, with the state of its controllers, name servers and advertised address after a failure.
@@ -25,17 +25,23 @@ impl Group<'_> {
         let quorum = self.brokers.acknowledged.clone()?;
         let brokers = saturating_u32(self.workload.pods.len());
         let remaining = brokers - impact.unavailable_pod_count();
-        let reason_if_reachable = self.outcome_reason(impact, mode, quorum, remaining);
-        // Sending continues if the group is unaffected, fails over (`TakenOver`) or keeps its master (`MasterLeft`).
-        let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
+        let availability = Availability {
+            mode,
+            brokers,
+            required: quorum.needs,
+            has_learners: durability::is_key_enabled(self.brokers, "asyncLearner"),
+            has_controller_quorum: self.has_controller_quorum,
+            has_name_server: self.has_name_server,
+        };
+        let reason_if_reachable = availability.after(impact);
         // If brokers advertise a name, in-cluster clients still reach them through their Services.
         let advertises_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
-        let reason = if keeps_sending(reason_if_reachable) && advertises_address && self.is_address_lost {
+        let reason = if reason_if_reachable.keeps_sending() && advertises_address && self.is_address_lost {
             Reason::AddressGone
         } else {
             reason_if_reachable
         };
-        let sending = if keeps_sending(reason) { Sending::GoesOn } else { Sending::Stops };
+        let sending = if reason.keeps_sending() { Sending::GoesOn } else { Sending::Stops };
         let pause = match (reason, impact.is_node_failure) {
             (Reason::TakenOver | Reason::MasterLeft, true) => pause::NODE_FAILURE_SECONDS,
             (Reason::TakenOver | Reason::MasterLeft, false) => pause::POD_FAILURE_SECONDS,
@@ -45,30 +51,6 @@ impl Group<'_> {
         let (messages, cause) = self.assess_message_loss(impact, mode, min_replicas, reason_if_reachable)?;
         let group = self.workload.name.clone();
         Ok((GroupOutcome { group, count: 1, brokers, left: remaining, sending, pause, messages, reason }, cause))
-    }
-
-    /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable. `remaining` is
-    /// the number of brokers that still run. `NoHeir` means that no broker can replace the master, and `HeirGone` that
-    /// the elected replacement may have failed too.
-    fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, remaining: u32) -> Reason {
-        // A group with zero replicas cannot accept messages, so it is not `Untouched` even though no Pod fails.
-        if impact.unavailable_pod_count() == 0 && remaining > 0 {
-            return Reason::Untouched;
-        }
-        if remaining < quorum.needs {
-            return if mode == Mode::Standalone { Reason::NoHeir } else { Reason::TooFewLeft };
-        }
-        match mode {
-            Mode::Replicated | Mode::Standalone if impact.includes_first_pod => Reason::NoHeir,
-            _ if impact.failed == 0 => Reason::Untouched,
-            Mode::Replicated | Mode::Standalone => Reason::MasterLeft,
-            Mode::Controller if durability::is_key_enabled(self.brokers, "asyncLearner") => Reason::NoHeir,
-            Mode::Controller if !self.has_controller_quorum => Reason::NoElection,
-            // Observed on 5.5.0: a new master is the only member of the SyncStateSet until other replicas catch up.
-            Mode::Controller if impact.failed > 1 => Reason::HeirGone,
-            Mode::Controller | Mode::Dledger if !self.has_name_server => Reason::NoNameServer,
-            Mode::Controller | Mode::Dledger => Reason::TakenOver,
-        }
     }
 
     /// Returns the effect of a failure on the group's acknowledged messages, and the cause of any loss.

@@ -4,6 +4,7 @@
 //! controllers without anti-affinity share a node. [`Setup::assess`] also reports the assumptions behind a result.
 
 mod assessment;
+mod availability;
 mod durability;
 mod evaluation;
 mod example_zones;
@@ -18,8 +19,10 @@ use serde::Serialize;
 
 pub use assessment::Assessment;
 pub(crate) use assessment::{AnyZone, Assumption, AssumptionKind};
+pub(crate) use availability::Availability;
 pub(crate) use durability::LossCause;
-pub(crate) use pause::is_measured;
+pub(crate) use pause::{has_slow_timers, is_measured};
+pub(crate) use scenario::Impact;
 pub use setup::Setup;
 pub(crate) use status::{NodeStatus, Status, UnreadyPodCount, ZoneRule, ZoneSpread};
 
@@ -141,7 +144,12 @@ pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
 
 /// Returns the worst-case outcome of a failure, like [`survive`], but with a translatable error message.
 pub(crate) fn outcome(model: &Model, failure: &Failure) -> Known<Outcome> {
-    Ok(evaluation::evaluate_worst_case(model, &Status::default(), failure, None)?.outcome)
+    outcome_from(model, &Status::default(), failure)
+}
+
+/// Like [`outcome`], for a cluster in which some Pods are already down.
+pub(crate) fn outcome_from(model: &Model, status: &Status, failure: &Failure) -> Known<Outcome> {
+    Ok(evaluation::evaluate_worst_case(model, status, failure, None)?.outcome)
 }
 
 impl Outcome {

@@ -62,3 +62,23 @@ fn has_measured_timers(config: &[ConfigEntry], source: ModelSource) -> bool {
     FAILOVER_TIMERS.iter().all(is_unchanged)
         && !config.iter().any(|entry| DEFAULTED_TIMER_KEYS.contains(&entry.key.as_str()))
 }
+
+/// The timers that can prolong a failover, with RocketMQ's defaults in milliseconds.
+const STOCK_TIMERS: [(&str, u64); 11] = [
+    ("brokerHeartbeatInterval", 1000),
+    ("brokerNotActiveTimeoutMillis", 10_000),
+    ("checkSyncStateSetPeriod", 5000),
+    ("controllerHeartBeatTimeoutMills", 10_000),
+    ("haHousekeepingInterval", 20_000),
+    ("haMaxTimeSlaveNotCatchup", 15_000),
+    ("jRaftElectionTimeoutMs", 1000),
+    ("registerNameServerPeriod", 30_000),
+    ("scanNotActiveBrokerInterval", 5000),
+    ("syncBrokerMetadataPeriod", 5000),
+    ("syncControllerMetadataPeriod", 10_000),
+];
+
+/// Returns true if a server's config, which `setting` reads, prolongs failovers beyond RocketMQ's defaults.
+pub(crate) fn has_slow_timers(setting: impl Fn(&str) -> Option<String>) -> bool {
+    STOCK_TIMERS.iter().any(|(key, default)| setting(key).and_then(|value| value.trim().parse().ok()) > Some(*default))
+}

@@ -21,15 +21,15 @@ pub(super) struct Scenario<'a> {
 
 /// How many Pods of one Pod group are unavailable after a failure.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Impact {
+pub(crate) struct Impact {
     /// The number of Pods that the failure takes down.
-    pub(super) failed: u32,
+    pub(crate) failed: u32,
     /// The number of Pods that were already down before the failure.
-    pub(super) down: u32,
+    pub(crate) down: u32,
     /// True when the first Pod of the group, which is the master in modes without failover, may be unavailable.
-    pub(super) includes_first_pod: bool,
+    pub(crate) includes_first_pod: bool,
     /// True when a node fails, and not only a Pod.
-    pub(super) is_node_failure: bool,
+    pub(crate) is_node_failure: bool,
 }
 
 impl Impact {
@@ -49,7 +49,7 @@ impl<'a> Scenario<'a> {
         colocated_role: Option<Role>,
     ) -> Self {
         let mut scenario = Self { status, names, nodes, colocated_role, down: unschedulable_pods(model, status) };
-        scenario.down.extend(status.unready.iter().map(String::as_str));
+        scenario.down.extend(status.unready.iter().chain(&status.isolated).map(String::as_str));
         if status.unready_counts.is_empty() {
             return scenario;
         }

@@ -23,6 +23,8 @@ pub struct Setup {
     /// True if every broker Pod runs `rmq`'s coordinator sidecar with all features enabled. The sidecar shortens
     /// failovers.
     pub(crate) has_coordinator: bool,
+    /// True if a server has a failover timeout above the default.
+    pub(crate) has_slow_timers: bool,
     /// True if the values set `zones`, which states that the cluster should survive a zone outage.
     pub(crate) declares_zones: bool,
     /// The codes of the lint findings that report message loss.
@@ -42,6 +44,7 @@ impl From<Model> for Setup {
             clusters: Vec::new(),
             status: Status::default(),
             has_coordinator: false,
+            has_slow_timers: false,
             declares_zones: false,
             risks,
             assumptions: Vec::new(),
@@ -257,13 +260,18 @@ impl Setup {
                 assumption.premise,
                 AssumptionKind::Unready
                     | AssumptionKind::UnreadyUnnamed
+                    | AssumptionKind::Isolated
                     | AssumptionKind::Unschedulable
                     | AssumptionKind::TooFewZones
             )
         });
         let failed_names = if let Failure::Named(names) = failure { names } else { &evaluation.nodes };
         Ok(Assessment {
-            is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
+            is_pause_unknown: self.has_slow_timers,
+            is_pause_measured: self.has_coordinator
+                && !self.has_slow_timers
+                && !is_degraded
+                && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
             pending: self.pods_left_pending(failed_names),
@@ -346,6 +354,7 @@ impl Setup {
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
         let all = [
             Assumption::with_subjects(AssumptionKind::Unready, &status.unready),
+            Assumption::with_subjects(AssumptionKind::Isolated, &status.isolated),
             Assumption::with_subjects(
                 AssumptionKind::UnreadyUnnamed,
                 status.unready_counts.iter().map(|unready_count| &unready_count.workload),

@@ -9,6 +9,8 @@ pub(crate) struct Status {
     pub(crate) placement: BTreeMap<String, String>,
     /// The Pods that are not ready, or run on a node that is not ready.
     pub(crate) unready: BTreeSet<String>,
+    /// The Pods that run, but are cut off from their peers.
+    pub(crate) isolated: BTreeSet<String>,
     pub(crate) unready_counts: Vec<UnreadyPodCount>,
     /// The Node objects of the input.
     pub(crate) nodes: Vec<NodeStatus>,

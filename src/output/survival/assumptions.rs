@@ -31,6 +31,7 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
         AssumptionKind::UnreadValues => {
             Localized("your settings ({}) do not affect the result", "你的设置（{}）不影响结果")
         }
+        AssumptionKind::PeersReachable => Localized("the other servers can reach {}", "其他服务端能够连接 {}"),
         AssumptionKind::ZoneCount => Localized("the Pods can run in {} zones", "Pod 可以在 {} 个可用区中运行"),
         // The other kinds are not conditions of the verdict.
         _ => return None,
@@ -120,6 +121,14 @@ fn premise_template(premise: AssumptionKind) -> Localized {
         AssumptionKind::UnreadyUnnamed => Localized(
             "The status of {} reports unready Pods. The input does not identify them, so the worst case is assumed.",
             "{} 的状态显示有 Pod 未就绪。输入中看不出是哪些，按最坏情况处理。",
+        ),
+        AssumptionKind::Isolated => Localized(
+            "Cut off from their peers, so treated as down: {}. Check the address lists and NetworkPolicies.",
+            "与其他服务端不通，按已停机处理：{}。请检查地址列表和 NetworkPolicy。",
+        ),
+        AssumptionKind::PeersReachable => Localized(
+            "A NetworkPolicy or a load-balanced address may cut these Pods off from their peers: {}.",
+            "NetworkPolicy 或负载均衡地址可能使这些 Pod 与其他服务端不通：{}。",
         ),
         AssumptionKind::Unschedulable => Localized(
             "Unschedulable because of required anti-affinity, so treated as down: {}.",

@@ -3,10 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{BrokerGroups, ModelBuilder};
+use crate::analysis::connectivity::IsolatedPod;
 use crate::analysis::discovery::live::{self, LivePod};
 use crate::analysis::discovery::zones::ZoneRuleResolver;
 use crate::analysis::discovery::{Inventory, Workload};
-use crate::analysis::survival::{Assumption, AssumptionKind, Setup, Status, UnreadyPodCount, ZoneRule};
+use crate::analysis::survival::{
+    Assumption, AssumptionKind, Setup, Status, UnreadyPodCount, ZoneRule, has_slow_timers,
+};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::Sources;
@@ -16,7 +19,12 @@ impl Setup {
     /// Builds the input of the failure analysis: the [`Model`], plus the status of Pods, workloads and Nodes.
     ///
     /// `clusters` lists the workload indexes of each independent cluster. It is empty unless there are several.
-    pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
+    pub(crate) fn from_manifests(
+        inventory: &Inventory,
+        sources: &Sources,
+        clusters: &[Vec<usize>],
+        isolated: &[IsolatedPod],
+    ) -> Self {
         let workloads_with_role = |role| {
             inventory
                 .parts
@@ -49,6 +57,14 @@ impl Setup {
             setup.clusters.push((cluster_name.unwrap_or_default(), model));
         }
         setup.status = reader.status;
+        setup.has_slow_timers =
+            inventory.parts.iter().any(|component| has_slow_timers(|key| inventory.pod_setting(component, 0, key)));
+        let mut uncertain = BTreeSet::new();
+        for pod in isolated {
+            let list = if pod.is_certain { &mut setup.status.isolated } else { &mut uncertain };
+            list.insert(reader.live_names.get(&pod.name).unwrap_or(&pod.name).clone());
+        }
+        setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::PeersReachable, uncertain));
         setup
     }
 }

@@ -4,7 +4,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::{ChangedSetting, addresses, raft};
+use super::{ChangedSetting, addresses, raft, tuning};
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity, retention, security};
@@ -19,7 +19,7 @@ use crate::values::Mode;
 const PERM_READ: u64 = 4;
 pub(in crate::analysis::plan) const PERM_WRITE: u64 = 2;
 
-/// Each send thread allocates 4 MiB of direct memory, so only thread pool sizes in this range are known to be safe.
+/// Only thread pool sizes in this range are known to be safe.
 const SAFE_THREAD_POOL_SIZES: RangeInclusive<u64> = 4..=64;
 
 impl ChangedSetting<'_> {
@@ -43,6 +43,14 @@ impl ChangedSetting<'_> {
         new.as_deref()
     }
 
+    pub(super) fn new_number(&self) -> Option<u64> {
+        self.new_value()?.trim().parse().ok()
+    }
+
+    fn is_increased_up_to(&self, limit: u64) -> bool {
+        self.is_increased() && self.new_number() <= Some(limit)
+    }
+
     fn is_increased(&self) -> bool {
         self.old_and_new_numbers().is_some_and(|[old, new]| new > old)
     }
@@ -64,7 +72,8 @@ impl ChangedSetting<'_> {
 /// Assesses a changed config key of a server with this role. The first group of rules that knows the key decides.
 pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Verdict {
     let role_verdict = match role {
-        Role::Broker => assess_store_key(context, setting)
+        Role::Broker => tuning::assess_buffers(context, setting)
+            .or_else(|| assess_store_key(context, setting))
             .or_else(|| assess_retention_key(context, setting))
             .or_else(|| assess_timer_key(context, setting))
             .or_else(|| assess_replication_key(context, setting))
@@ -74,6 +83,7 @@ pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSet
     };
     role_verdict
         .or_else(|| assess_network_key(context, role, setting))
+        .or_else(|| tuning::assess_range(setting))
         .unwrap_or_else(|| assess_tuning_key(context, setting))
 }
 
@@ -145,7 +155,7 @@ fn assess_retention_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> 
             Severity::Behind,
             msg!("From now on, a broker whose volume fills up rejects new messages until old ones expire"),
         ),
-        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only affects when expired files are deleted"),
+        "deleteWhen" => Verdict::Harmless("it only affects when expired files are deleted"),
         _ => return None,
     })
 }
@@ -276,12 +286,11 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             harmful(Severity::Clients, msg!("Transactional messages are rejected"))
         }
         "defaultTopicQueueNums" => harmless_if(
-            setting.old_and_new_numbers().is_some_and(|[_, new]| new > 0),
+            setting.old_and_new_numbers().is_some_and(|[_, new]| (1..=1024).contains(&new)),
             "it only applies to topics that are created later",
         ),
-        "transactionCheckMax" | "transactionTimeOut" => {
-            harmless_if(setting.is_increased(), "producers get more time to commit")
-        }
+        "transactionCheckMax" => harmless_if(setting.is_increased_up_to(1000), "producers get more time to commit"),
+        "transactionTimeOut" => harmless_if(setting.is_increased_up_to(3_600_000), "producers get more time to commit"),
         _ => return None,
     })
 }
@@ -302,13 +311,13 @@ fn assess_broker_permission(context: &Context<'_>, setting: &ChangedSetting<'_>)
     }
 }
 
-/// Assesses a changed `maxMessageSize`: a lower limit rejects messages, and a much higher one needs more direct memory.
+/// Assesses a changed `maxMessageSize`: a lower limit rejects messages, and a much higher one exceeds the frame size.
 fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
-    /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each sending thread.
-    const MAX_SAFE_BYTES: u64 = 8 << 20;
+    /// The default of `com.rocketmq.remoting.frameMaxLength`.
+    const MAX_FRAME_BYTES: u64 = 16 << 20;
     match setting.old_and_new_numbers() {
-        Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
-            unknown(msg!("each send thread allocates a direct memory buffer of this size"))
+        Some([old, new]) if new > old.max(MAX_FRAME_BYTES) => {
+            unknown(msg!("servers and clients reject frames above 16 MiB by default"))
         }
         _ => setting
             .harmful_if_lowered(Severity::Clients, |_, new| msg!("Messages larger than {} bytes are rejected", new)),
@@ -407,21 +416,36 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
         // `rmq` changes the `tls*` keys together with the JVM's TLS options, so the effect is reported for those
         // options.
         _ if key.starts_with("tls") => reported_elsewhere_if(is_rendered && is_tls_switched(context.pair)),
-        "metricsExporterType"
-        | "metricsPromExporterHost"
-        | "metricsPromExporterPort"
-        | "metricsLabel"
-        | "metricsInDelta"
-        | "enableDetailStat" => Verdict::Harmless("it only affects metrics"),
+        // A server exits at startup if it cannot bind its metrics address.
+        "metricsPromExporterHost" => {
+            harmless_if(matches!(setting.new_value(), None | Some("" | "0.0.0.0")), "it only affects metrics")
+        }
+        "metricsPromExporterPort" => {
+            let new = &context.pair.new;
+            let mut listeners =
+                new.components().filter_map(|server| new.side.inventory.listen_ports(server, 0)).flatten();
+            let port = setting.new_number().filter(|port| (1024..=65_535).contains(port));
+            harmless_if(
+                port.is_some() && listeners.all(|(_, used)| port != Some(used.into())),
+                "it only affects metrics",
+            )
+        }
+        "metricsExporterType" | "metricsLabel" | "metricsInDelta" | "enableDetailStat" => {
+            Verdict::Harmless("it only affects metrics")
+        }
         _ if key.starts_with("enable") && key.ends_with("Metrics") => Verdict::Harmless("it only affects metrics"),
         _ if key.ends_with("ThreadPoolNums") || key == "serverWorkerThreads" => {
             harmless_if(setting.new_value().is_some_and(is_pool_size), "the thread pool size is in the safe range")
         }
-        _ if key.ends_with("QueueCapacity") || key.starts_with("waitTimeMillsIn") => {
-            harmless_if(setting.is_increased(), "fewer requests are rejected under load")
+        // Queued requests occupy the heap.
+        _ if key.ends_with("QueueCapacity") => {
+            let limit = setting.old_and_new_numbers().map_or(0, |[old, _]| old.saturating_mul(10));
+            harmless_if(setting.is_increased_up_to(limit), "fewer requests are rejected under load")
         }
-        "osPageCacheBusyTimeOutMills" | "syncFlushTimeout" => {
-            harmless_if(setting.is_increased(), "fewer requests are rejected under load")
+        _ if key.starts_with("waitTimeMillsIn")
+            || matches!(key, "osPageCacheBusyTimeOutMills" | "syncFlushTimeout") =>
+        {
+            harmless_if(setting.is_increased_up_to(60_000), "fewer requests are rejected under load")
         }
         "useReentrantLockWhenPutMessage" | "transferMsgByHeap" | "useEpollNativeSelector" => {
             Verdict::Harmless("it only affects performance")

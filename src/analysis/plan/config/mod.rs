@@ -4,6 +4,7 @@ mod acl;
 mod addresses;
 mod keys;
 mod raft;
+mod tuning;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,6 +25,9 @@ use crate::rocketmq::Version;
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, check_value, for_version};
 pub(super) use addresses::assess_name_server_list;
 pub(super) use keys::PERM_WRITE;
+
+/// The reason for a key that is added or removed, but keeps its effective value.
+pub(super) const SAME_VALUE: &str = "the value is RocketMQ's default";
 
 /// The string-valued config keys that cannot hold a password, so the plan may print their values.
 const NON_SECRET_STRING_KEYS: [&str; 9] = [
@@ -211,7 +215,7 @@ fn assess_setting(
     let verdict = if is_template && has_placeholder {
         unknown(msg!("a script sets this value"))
     } else if old_effective.is_some() && old_effective == new_effective {
-        Verdict::Harmless("the value is RocketMQ's default")
+        return (key.to_owned(), Verdict::Harmless(SAME_VALUE));
     } else if is_ignored && is_unset_in_new {
         Verdict::Harmless("this RocketMQ version does not read the key")
     } else if is_ignored {
@@ -219,7 +223,18 @@ fn assess_setting(
     } else if exists_in_one_version && context.pair.is_rendered_by_rmq() {
         Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
     } else {
-        keys::assess_key(context, new_component.role, &ChangedSetting { key, values })
+        let is_invalid = definition
+            .zip(new_effective.as_ref())
+            .is_some_and(|(known, value)| check_value(&known, value.trim()).is_err());
+        match keys::assess_key(context, new_component.role, &ChangedSetting { key, values }) {
+            // `CleanCommitLogService` throws before it checks the disk usage.
+            _ if is_invalid && key == "deleteWhen" => harmful(
+                Severity::Stop,
+                msg!("Brokers cannot use this value and may delete no messages: their disks then fill up"),
+            ),
+            Verdict::Harmless(_) if is_invalid => unknown(msg!("the value is not valid for this key")),
+            verdict => verdict,
+        }
     };
     (text, verdict)
 }

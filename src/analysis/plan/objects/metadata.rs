@@ -1,19 +1,25 @@
 //! Assesses changes to `apiVersion`, labels and annotations.
 
+use crate::analysis::plan::Severity;
 use crate::analysis::plan::comparison::ObjectPair;
+use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::related::required_objects;
-use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
+use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::diagnostic::msg;
 use crate::k8s::schema;
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
-const DESCRIPTIVE_KEY_PREFIXES: [&str; 15] = [
+const DESCRIPTIVE_KEY_PREFIXES: [&str; 21] = [
+    "ad.datadoghq.com/",
     "app.kubernetes.io/",
     "argocd.argoproj.io/compare-options",
     "argocd.argoproj.io/sync-wave",
     "argocd.argoproj.io/tracking-id",
     "cattle.io/timestamp",
+    "co.elastic.logs/",
+    "fluentbit.io/",
     "helm.sh/chart",
+    "k8s.grafana.com/",
     "kubectl.kubernetes.io/",
     "kubernetes.io/change-cause",
     "kubernetes.io/description",
@@ -23,6 +29,8 @@ const DESCRIPTIVE_KEY_PREFIXES: [&str; 15] = [
     "reloader.stakater.com/last-reloaded-from",
     "rmq.dev/ignore",
     "tags.datadoghq.com/",
+    "splunk.com/",
+    "vector.dev/",
 ];
 
 /// Prefixes of annotations that decide whether an object is applied, pruned or restarted.
@@ -49,10 +57,25 @@ const INERT_METADATA_KINDS: [&str; 10] = [
     "StatefulSet",
 ];
 
+/// Pod annotations that only keep autoscalers from evicting the Pod.
+const EVICTION_GUARDS: [(&str, &str); 3] = [
+    ("cluster-autoscaler.kubernetes.io/safe-to-evict", "false"),
+    ("karpenter.sh/do-not-disrupt", "true"),
+    ("karpenter.sh/do-not-evict", "true"),
+];
+
+/// Returns true for the names under which organizations record who owns a workload.
+pub(in crate::analysis::plan) fn is_descriptive_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase().replace(['-', '_'], "");
+    ["businessunit", "contact", "costcenter", "department", "description", "env", "environment", "owner", "team"]
+        .contains(&name.as_str())
+}
+
 /// Returns true for a label or annotation key that does not affect behaviour.
 /// That includes every key without a prefix, because Kubernetes components always use a prefix.
 fn is_descriptive(key: &str) -> bool {
-    !key.contains('/') || DESCRIPTIVE_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
+    key.rsplit_once('/').is_none_or(|(_, name)| is_descriptive_name(name))
+        || DESCRIPTIVE_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
 
 /// Assesses a changed field in the `metadata` of an object. `path` is relative to `metadata`.
@@ -87,6 +110,13 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
     match path {
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
         ["annotations", key] if is_checksum(key) => assess_checksum(pair, key),
+        ["annotations", key] if EVICTION_GUARDS.iter().any(|(guard, _)| guard == key) => {
+            let value = pair.new.value.at("spec.template").annotation(key).unwrap_or_default();
+            if EVICTION_GUARDS.contains(&(key, value)) {
+                return Verdict::Harmless("autoscalers no longer evict these Pods");
+            }
+            harmful(Severity::Behind, msg!("From now on, an autoscaler may evict these Pods"))
+        }
         ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it is only descriptive Pod metadata"),
         _ => NOT_ASSESSED,
     }

@@ -8,6 +8,7 @@ use crate::analysis::discovery::DiscoveredComponent;
 use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::json::{ABSENT, Lookup, scalar_to_string};
+use crate::analysis::plan::objects::metadata;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Severity, config};
 use crate::cluster::scripts;
@@ -152,8 +153,10 @@ fn assess_resources(
     change: &Change<'_>,
 ) -> Verdict {
     let [old, new] = change.milli_quantities();
-    let live_capacity = context.pair.old.side.status.max_allocatable.get(resource).copied();
-    let node_capacity = live_capacity.or_else(|| quantity_of(resource, &MAX_NODE_CAPACITY));
+    // With Nodes in the input, the `scheduling` module compares the requests with their capacity.
+    let knows_capacity =
+        context.pair.old.side.status.nodes.values().any(|node| !node.allocatable.field(resource).is_null());
+    let node_capacity = quantity_of(resource, &MAX_NODE_CAPACITY).filter(|_| !knows_capacity);
     // A request defaults to the limit.
     let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
     let exceeds = |threshold: Option<u64>| new.zip(threshold).is_some_and(|(new, threshold)| new > threshold);
@@ -165,7 +168,7 @@ fn assess_resources(
     }
     let is_large = exceeds(quantity_of(resource, &LARGE_REQUEST_THRESHOLDS));
     let is_added_or_raised = new > old;
-    if is_request && is_large && is_added_or_raised && live_capacity.is_none() {
+    if is_request && is_large && is_added_or_raised && !knows_capacity {
         return unknown(msg!("only large nodes can satisfy this request"));
     }
     let is_unparsable = new.is_none() && !change.is_removal();
@@ -200,7 +203,13 @@ fn assess_resources(
 fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
     let variables = [container.old, container.new]
         .map(|container| container.items("env").iter().rfind(|variable| variable.at("name") == name));
-    if variables.iter().flatten().any(|variable| !variable.at("valueFrom").is_null()) {
+    let is_unused = context.pair.is_rendered_by_rmq()
+        && [&context.pair.old, &context.pair.new].iter().all(|side| side.object.json.matches(name).count() <= 1);
+    let is_literal = variables.iter().flatten().all(|variable| variable.at("valueFrom").is_null());
+    if is_unused && is_literal && name != "ENV" && metadata::is_descriptive_name(name.trim_start_matches("DD_")) {
+        return Verdict::Harmless("RocketMQ does not read the variable");
+    }
+    if !is_literal {
         return NOT_ASSESSED;
     }
     let values = variables.map(|variable| variable?.text("value").map(str::to_owned));

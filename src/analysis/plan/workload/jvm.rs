@@ -1,6 +1,7 @@
 //! Assesses changed JVM options, including the steps of a switch to or from TLS.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use super::Context;
 use super::container::Container;
@@ -32,6 +33,8 @@ pub(super) fn assess_option(
     let max_heap = jvm.map(|jvm| jvm.heap.value);
     let is_raised = old_bytes.is_some() && new_bytes >= old_bytes;
     let is_added_or_removed = values.contains(&None);
+    let [_, new_argument] = values;
+    let new_value = new_argument.as_deref().map(|argument| argument.strip_prefix(name).unwrap_or(argument));
     match name {
         "-Xms" => harmless_if(
             new_bytes.zip(max_heap).is_some_and(|(initial, max)| initial <= max),
@@ -44,17 +47,35 @@ pub(super) fn assess_option(
         "-Duser.timezone" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
         "-XX:+ExitOnOutOfMemoryError"
         | "-XX:-OmitStackTraceInFastThrow"
-        | "-XX:MaxGCPauseMillis"
-        | "-XX:+UseStringDeduplication" => {
-            let lacks_value = values.iter().flatten().any(|argument| argument.ends_with(['=', ' ']));
-            harmless_if(!lacks_value, "it only tunes the JVM")
+        | "-XX:+UseStringDeduplication"
+        | "-XX:+ParallelRefProcEnabled"
+        | "-XX:+PerfDisableSharedMem" => harmless_if(new_value.is_none_or(str::is_empty), "it only tunes the JVM"),
+        "-XX:+HeapDumpOnOutOfMemoryError" => {
+            harmless_if(new_value.is_none_or(str::is_empty), "it acts only after the JVM has run out of memory")
         }
+        "-XX:HeapDumpPath" => harmless_if(
+            new_value.is_none_or(|path| path.starts_with("=/")),
+            "it acts only after the JVM has run out of memory",
+        ),
+        "-XX:MaxGCPauseMillis" => assess_number(new_value, 10..=1000),
+        "-XX:InitiatingHeapOccupancyPercent" => assess_number(new_value, 20..=70),
+        "-XX:G1ReservePercent" => assess_number(new_value, 5..=30),
+        "-XX:ParallelGCThreads" => assess_number(new_value, 1..=32),
+        "-Dfile.encoding" => harmless_if(new_value == Some("=UTF-8"), "RocketMQ's own files are UTF-8"),
         "-Dtls.server.mode" | "-Dtls.enable" => assess_tls_change(context.pair),
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
         ),
         "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.is_acl_switched()),
         _ => NOT_ASSESSED,
+    }
+}
+
+/// Assesses the new value of a numeric option, including its `=`. `None` restores the default.
+fn assess_number(value: Option<&str>, safe: RangeInclusive<u64>) -> Verdict {
+    match value.map(|text| text.strip_prefix('=').filter(|digits| !digits.starts_with('+'))?.parse().ok()) {
+        Some(None) => unknown(msg!("the JVM does not start unless this value is a number")),
+        number => harmless_if(number.flatten().is_none_or(|number| safe.contains(&number)), "it only tunes the JVM"),
     }
 }
 

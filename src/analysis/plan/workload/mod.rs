@@ -7,6 +7,7 @@ mod jvm;
 mod placement;
 mod pod;
 pub(super) mod scaling;
+mod scheduling;
 mod storage;
 mod zones;
 
@@ -109,9 +110,10 @@ fn assess_restart<'a>(
     let label = pair.new.object.label();
     // If config keys changed, list them as the reason for the restart instead of the checksum annotation.
     let is_checksum = |change: &Change<'_>| change.path().last().is_some_and(|key| metadata::is_checksum(key));
-    let listed = template_changes.iter().filter(|change| settings.is_empty() || !is_checksum(change));
-    let reasons: Vec<String> =
-        listed.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
+    let effective = settings.iter().filter(|(_, verdict)| !matches!(verdict, Verdict::Harmless(config::SAME_VALUE)));
+    let keys: Vec<String> = effective.map(|(text, _)| text.clone()).collect();
+    let listed = template_changes.iter().filter(|change| keys.is_empty() || !is_checksum(change));
+    let reasons: Vec<String> = listed.map(|change| change.text()).chain(keys.iter().cloned()).collect();
     // `is_reloaded` means that Stakater Reloader restarts the Pods when a ConfigMap changes.
     let triggers_rollout = !template_changes.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
@@ -131,7 +133,7 @@ fn assess_restart<'a>(
         collector.add(Rank::Routine, &label, auxiliary_restart_effect().with_changes(reasons));
         return None;
     }
-    let risks = [storage::assess_restart_data_loss(context), placement::assess_cordoned_nodes(context)];
+    let risks = [storage::assess_restart_data_loss(context), scheduling::assess(pair.comparison, &pair.new)];
     for verdict in risks.into_iter().flatten() {
         collector.record(&label, String::new(), verdict);
     }

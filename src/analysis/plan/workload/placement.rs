@@ -1,9 +1,9 @@
-//! Assesses changed scheduling constraints, and the conditions under which a restarted Pod stays Pending.
+//! Assesses changed scheduling constraints.
 
 use serde_json::Value;
 
+use super::Context;
 use super::zones::{self, ANTI_AFFINITY_PATH, SPREAD_PATH, ZoneRule};
-use super::{Context, StoreChange};
 use crate::analysis::discovery::NodeConstraint;
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::diff::Change;
@@ -29,6 +29,7 @@ pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Chang
                 Some(term) => assess_new_rule(context, ZoneRule::from_anti_affinity(term).as_ref()),
             }
         }
+        ["tolerations", ..] if !change.is_addition() && is_placement_known(context) => Verdict::Covered,
         ["tolerations", _] => harmless_if(change.is_addition(), "the Pods can run on more nodes"),
         [SPREAD_PATH, index, ..] if is_index(index) => match new_list_item(context, SPREAD_PATH, index) {
             Some(constraint) if constraint.at("whenUnsatisfiable") != "ScheduleAnyway" => {
@@ -57,6 +58,12 @@ fn assess_new_rule(context: &Context<'_>, zone_rule: Option<&ZoneRule<'_>>) -> V
     zone_rule.map_or_else(unknown_scheduling_verdict, |rule| zones::assess_new_rule(context, rule))
 }
 
+/// Returns true if the input has the Nodes and Pods with which the `scheduling` module decides.
+fn is_placement_known(context: &Context<'_>) -> bool {
+    let (status, old) = (&context.pair.old.side.status, context.old);
+    status.has_nodes() && (!old.is_stateful() || (0..old.pods()).all(|ordinal| status.pod(old, ordinal).is_some()))
+}
+
 fn unknown_scheduling_verdict() -> Verdict {
     unknown(msg!(
         "Pods stay Pending if no node satisfies this constraint, and existing volumes remain bound to their zone or \
@@ -81,6 +88,8 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     let Some(node) = &new.node else {
         return if change.is_removal() && !has_local_store && new.nodes == NodeConstraint::Any {
             Verdict::Harmless("the Pods can run on more nodes")
+        } else if is_placement_known(context) {
+            Verdict::Covered
         } else {
             unknown_scheduling_verdict()
         };
@@ -96,27 +105,4 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
         return harmful(Severity::Stop, message);
     }
     unknown_scheduling_verdict()
-}
-
-/// Returns a verdict if a cordoned node can leave a restarted Pod Pending, or else `None`.
-pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
-    let (status, new) = (&context.pair.old.side.status, context.new);
-    if status.cordoned_nodes.is_empty() {
-        return None;
-    }
-    let inventory = &context.pair.new.side.inventory;
-    let is_pinned_to_cordoned = (0..new.pods())
-        .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned_nodes.contains(node)));
-    let needed_nodes = if new.has_anti_affinity(new) { new.count() } else { 1 };
-    if is_pinned_to_cordoned || status.schedulable_nodes < needed_nodes {
-        return Some(harmful(
-            Severity::Stop,
-            msg!("The rollout stalls with a Pending Pod: its required node is cordoned"),
-        ));
-    }
-    let runs_on_cordoned = (0..new.pods()).any(|ordinal| {
-        status.node_by_pod.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned_nodes.contains(node))
-    });
-    (runs_on_cordoned && context.store != StoreChange::None)
-        .then(|| unknown(msg!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
 }

@@ -11,6 +11,7 @@ use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::forwarding;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
+use crate::analysis::plan::side::label;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity, agent, security};
 use crate::diagnostic::msg;
@@ -82,11 +83,26 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             (context.new.has_cluster_dns && !context.new.is_on_host_network) || change.new == "ClusterFirstWithHostNet",
             "the Pods use the cluster DNS",
         ),
+        ["priorityClassName"] if exists(context, "PriorityClass", change) => {
+            Verdict::Harmless("the PriorityClass exists")
+        }
+        ["serviceAccountName" | "serviceAccount"] if is_rendered && exists(context, "ServiceAccount", change) => {
+            Verdict::Harmless("RocketMQ does not use the Kubernetes API")
+        }
         ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
             unknown(msg!("new Pods cannot be created unless the referenced object exists"))
         }
         _ => NOT_ASSESSED,
     }
+}
+
+/// Returns true if the object that a changed field now names is in the input, or is built into Kubernetes.
+fn exists(context: &Context<'_>, kind: &str, change: &Change<'_>) -> bool {
+    let name = change.new.as_str().unwrap_or_default();
+    (kind == "PriorityClass" && matches!(name, "system-cluster-critical" | "system-node-critical"))
+        || [context.pair.old.side, context.pair.new.side]
+            .iter()
+            .any(|side| side.status.referable.contains(&label(kind, name)))
 }
 
 /// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.

@@ -9,6 +9,7 @@ use crate::analysis::discovery::volume::VolumeSource;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::side::{Side, label};
+use crate::analysis::plan::topics;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
@@ -100,7 +101,7 @@ fn assess_added_pods(
     ordinals: Range<u32>,
 ) -> Verdict {
     // The node count is zero if the input does not list the nodes.
-    let nodes = comparison.old.status.schedulable_nodes;
+    let nodes = comparison.old.status.nodes.values().filter(|node| !node.is_cordoned).count();
     let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
@@ -114,7 +115,7 @@ fn assess_added_pods(
     if workload.operated.is_some() {
         return unknown(msg!("an operator manages these Pods"));
     }
-    if nodes > 0 && nodes < workload.count() && workload.has_anti_affinity(workload) {
+    if nodes > 0 && nodes < workload.count() as usize && workload.has_anti_affinity(workload) {
         return harmful(
             Severity::Stop,
             msg!(
@@ -123,6 +124,9 @@ fn assess_added_pods(
                 nodes
             ),
         );
+    }
+    if let Some(pending @ Verdict::Harmful(_)) = super::scheduling::assess(comparison, resource) {
+        return pending;
     }
     if resource.component(Role::Broker).is_none() {
         return minor_effect(msg!("Pods are added")).into();
@@ -140,6 +144,12 @@ fn assess_added_pods(
     let joins_existing_groups = distinct_groups.all(|(_, group)| group.pods.iter().any(is_old_broker));
     if joins_existing_groups {
         return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
+    }
+    if topics::has_fifo_topic(comparison) {
+        let message = msg!(
+            "A broker group adds queues to FIFO topics: message groups move, which temporarily breaks their order"
+        );
+        return Effect { severity: Severity::Clients, ..minor_effect(message) }.with_guide("groups.md").into();
     }
     minor_effect(msg!(
         "A broker group is added. It serves the topics in your values; create any other topics on it yourself"
@@ -181,7 +191,7 @@ impl RemovedPods<'_> {
             return Some(self.assess_broker_removal());
         }
         if removes_last_pods_of(Role::NameServer) {
-            let message = msg!("No name server remains: clients cannot look up any broker");
+            let message = msg!("These name servers are removed: clients that know no others cannot look up any broker");
             return Some(self.effect(Severity::Stop, message).into());
         }
         if removes_last_pods_of(Role::Proxy) {

@@ -1,0 +1,120 @@
+//! Checks that the Nodes in the input can run the new Pods of a workload.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use crate::analysis::discovery::{Selector, Workload, includes};
+use crate::analysis::plan::Severity;
+use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
+use crate::analysis::plan::json::{Lookup, milli, parse_labels, parse_selector};
+use crate::analysis::plan::quota::pod_amount;
+use crate::analysis::plan::state::{LiveNode, RESOURCES, Status};
+use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
+use crate::diagnostic::{Message, msg};
+
+/// Returns a verdict if a new or restarted Pod can stay Pending. Returns `None` if the input has no Nodes.
+pub(super) fn assess(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
+    let (status, workload) = (&comparison.old.status, resource.workload()?);
+    let live =
+        comparison.old.find_matching_object(&workload.identity).and_then(|object| comparison.old.workload(object));
+    let unfit = unfit_nodes(status, resource.value.pod_spec(), live);
+    let (first_node, first_cause) = unfit.first_key_value()?;
+    let inventory = &resource.side.inventory;
+    let pinned = (0..workload.pods()).find_map(|ordinal| unfit.get_key_value(inventory.node_of(workload, ordinal)?));
+    if let Some((node, cause)) = pinned {
+        return Some(harmful(
+            Severity::Stop,
+            msg!("The rollout stalls with a Pending Pod: its required node `{}` {}", node, cause),
+        ));
+    }
+    let needed = if workload.has_anti_affinity(workload) { workload.count() as usize } else { 1 };
+    let fit = status.nodes.len() - unfit.len();
+    if fit < needed {
+        let message = msg!(
+            "The rollout stalls with a Pending Pod: {} of {} required nodes are suitable. For example, `{}` {}",
+            fit,
+            needed,
+            first_node,
+            first_cause
+        );
+        return Some(harmful(Severity::Stop, message));
+    }
+    let live = live.filter(|_| resource.components().any(|component| inventory.needs_persistent_store(component)))?;
+    let (node, cause) =
+        (0..live.pods()).find_map(|ordinal| unfit.get_key_value(status.pod(live, ordinal)?.node.as_deref()?))?;
+    Some(unknown(msg!(
+        "node `{}` {}, so its Pod stays Pending if its volume is bound to that node or zone",
+        node,
+        cause
+    )))
+}
+
+/// Returns the nodes that cannot run `pod`, each with the cause. The Pods of `replaced` release their resources.
+fn unfit_nodes<'a>(status: &'a Status, pod: &Value, replaced: Option<&Workload>) -> BTreeMap<&'a str, Message> {
+    let requests = RESOURCES.map(|resource| pod_amount(pod, "requests", resource));
+    let required_labels = parse_labels(pod.at("nodeSelector"));
+    let terms = affinity_terms(pod);
+    let mut released = BTreeMap::new();
+    if let Some(workload) = replaced {
+        let pods = (0..workload.pods()).filter_map(|ordinal| status.pod(workload, ordinal));
+        released.extend(pods.filter_map(|pod| Some((pod.node.as_ref()?, pod.requests))));
+    }
+    let mut unfit = BTreeMap::new();
+    for (name, node) in &status.nodes {
+        // Only the Pods of a StatefulSet are identified, so only their share can be subtracted.
+        let requested = status.requested.get(name).filter(|_| replaced.is_none_or(Workload::is_stateful));
+        let mut needed = requests;
+        for ((need, all), own) in needed
+            .iter_mut()
+            .zip(requested.copied().unwrap_or_default())
+            .zip(released.get(name).copied().unwrap_or_default())
+        {
+            *need = need.saturating_add(all.saturating_sub(own));
+        }
+        let is_selected = includes(&node.labels, &required_labels)
+            && (terms.is_empty() || terms.iter().any(|term| term.matches(&node.labels)));
+        if let Some(cause) = why_unfit(node, pod, is_selected, needed) {
+            unfit.insert(name.as_str(), cause);
+        }
+    }
+    unfit
+}
+
+fn affinity_terms(pod: &Value) -> Vec<Selector> {
+    let mut selectors = Vec::new();
+    for term in pod.items("affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms") {
+        let expressions = [term.items("matchExpressions"), term.items("matchFields")].concat();
+        selectors.push(parse_selector(&json!({"matchExpressions": expressions})));
+    }
+    selectors
+}
+
+fn why_unfit(node: &LiveNode, pod: &Value, is_selected: bool, needed: [u64; 3]) -> Option<Message> {
+    if node.is_cordoned {
+        return Some(msg!("is cordoned"));
+    }
+    if !node.is_ready {
+        return Some(msg!("is not ready"));
+    }
+    if !is_selected {
+        return Some(msg!("lacks the required labels"));
+    }
+    let mut taints = node.taints.iter().filter(|taint| taint.at("effect") != "PreferNoSchedule");
+    if taints.any(|taint| !pod.items("tolerations").iter().any(|toleration| tolerates(toleration, taint))) {
+        return Some(msg!("has a taint that the Pods do not tolerate"));
+    }
+    let (resource, _) = RESOURCES.into_iter().zip(needed).find(|(resource, amount)| {
+        milli(node.allocatable.field(resource)).is_some_and(|capacity| capacity < *amount)
+    })?;
+    Some(msg!("has too little free `{}`", resource))
+}
+
+fn tolerates(toleration: &Value, taint: &Value) -> bool {
+    let has_value = toleration.at("operator") == "Exists"
+        || toleration.text("value").unwrap_or("") == taint.text("value").unwrap_or("");
+    has_value
+        && ["key", "effect"]
+            .iter()
+            .all(|field| toleration.text(field).is_none_or(|text| text.is_empty() || taint.at(field) == text))
+}
