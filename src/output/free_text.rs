@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::redact::words::{FreeTextMasker, parse_yaml_key, word_ranges, word_texts};
 use crate::diagnostic::redact::{is_free_text_field, is_secret_name};
-use crate::rocketmq::keys::{ConfigFile, versions_with};
+use crate::rocketmq::keys::{ConfigFile, KeyType, Table, versions_with};
 
 /// The keys that hold free text in values or manifests, in addition to the keys that [`is_free_text_field`] accepts.
 const EXTRA_FREE_TEXT_KEYS: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
@@ -30,10 +30,17 @@ impl<'a> ExcerptMasker<'a> {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
         // After splitting at backticks, every second piece is quoted text.
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
-        Self {
-            code: finding.code.number,
-            masker: FreeTextMasker { public_words: quoted.collect(), is_public_config_key: is_config_key },
+        let mut public_words: Vec<&str> = quoted.collect();
+        // The value of a misspelt key is harmless if it is one of the choices of the suggested key.
+        let suggested = finding.help.iter().flat_map(|help| help.split('`').skip(1).step_by(2));
+        for key in suggested.filter_map(|name| Table::all().last()?.key(ConfigFile::Broker, name)) {
+            if let KeyType::Enum(choices) = key.kind {
+                for choice in choices.iter() {
+                    public_words.push(choice);
+                }
+            }
         }
+        Self { code: finding.code.number, masker: FreeTextMasker { public_words, is_public_config_key: is_config_key } }
     }
 
     /// Returns the byte ranges to mask in `line`, in order. `preceding_text` is the source text before that line.

@@ -109,11 +109,9 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let LoadedInput { inventory, documents, trees, config_files, .. } = &*loaded;
     result.has_twins = has_workload_in_several_files(inventory);
     // `seen` counts what was checked. `unseen` and `unseen_said` list what could not be checked, as text and messages.
-    if result.seen == 0 {
-        for unclassified in &inventory.unsure {
-            let reason = msg!("cannot determine what container `{}` runs", unclassified.container);
-            result.unseen_said.push(msg!("{}: {}", unclassified.identity, reason));
-        }
+    for unclassified in inventory.unsure.iter().filter(|container| result.seen == 0 || container.may_be_server()) {
+        let reason = msg!("cannot determine what container `{}` runs", unclassified.container);
+        result.unseen_said.push(msg!("{}: {}", unclassified.identity, reason));
     }
     result.findings.extend(lint::check_model(&Model::from_manifests(inventory, sources)));
     let checked = lint::check_manifests(inventory, sources, trees, config_files);
@@ -173,12 +171,12 @@ pub(super) fn load_survival_setup(sources: &Sources, files: &[SourceId]) -> Repo
 /// In the result, `seen` counts the checked files and components, and `left` lists the skipped files.
 fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
     let mut result = LintReport { seen: loaded.inventory.parts.len(), ..LintReport::default() };
-    let mut missing_versions = Diagnostics::new();
+    let mut type_errors = Diagnostics::new();
     for item in &loaded.items {
         match item {
             InputItem::Manifest(index) => {
                 if let Some((document, tree)) = loaded.documents.get(*index).zip(loaded.trees.get(*index)) {
-                    check_document(sources, document, tree, &mut result, &mut missing_versions);
+                    check_document(sources, document, tree, &mut result, &mut type_errors);
                 }
             }
             // A kustomize patch is only part of an object, so it cannot be checked alone.
@@ -193,9 +191,9 @@ fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
             InputItem::Skipped(file, reason) => result.left.push((*file, *reason)),
         }
     }
-    // A missing `apiVersion` is reported only if the input contains RocketMQ.
+    // A wrong `apiVersion` or `kind` is reported only if the input contains RocketMQ.
     if !loaded.inventory.parts.is_empty() {
-        result.findings.extend(missing_versions);
+        result.findings.extend(type_errors);
     }
     result
 }
@@ -216,17 +214,18 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
     result.findings.extend(findings);
 }
 
-/// Checks the objects of one document. Findings about a missing `apiVersion` go to `missing_versions`, not `result`.
+/// Checks the objects of one document. Findings about `apiVersion` and `kind` go to `type_errors`, not `result`.
 /// In `result`, `seen` counts the checked objects, and `unseen_said` lists those that cannot be checked.
 fn check_document(
     sources: &Sources,
     document: &Document<'_>,
     tree: &Node,
     result: &mut LintReport,
-    missing_versions: &mut Diagnostics,
+    type_errors: &mut Diagnostics,
 ) {
     for object in documents::objects(tree) {
-        missing_versions.extend(lint::check_missing_api_version(&object).into_iter().collect());
+        type_errors.extend(lint::check_missing_api_version(&object).into_iter().collect());
+        type_errors.extend(rules::object_refused::check_kind_spelling(&object).into_iter().collect());
         if object.identity.group() == KUBEBLOCKS_API_GROUP && document.content().contains("rocketmq") {
             result.unseen_said.push(msg!("{}: {}", object.identity, msg!("its Pods are created by KubeBlocks")));
         }

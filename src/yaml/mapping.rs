@@ -101,6 +101,11 @@ impl Mapping {
         self.entries.is_empty()
     }
 
+    /// Frees the spare capacity. Most mappings have fewer entries than the four that a vector starts with.
+    pub(super) fn shrink_to_fit(&mut self) {
+        self.entries.shrink_to_fit();
+    }
+
     fn position(&self, key: &str) -> Option<usize> {
         match &self.index {
             Some(index) => index.get(key).copied(),

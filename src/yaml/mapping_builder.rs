@@ -58,7 +58,8 @@ impl MappingBuilder {
         self.key = Some(Key::Merge);
     }
 
-    pub(super) fn finish(self) -> Mapping {
+    pub(super) fn finish(mut self) -> Mapping {
+        self.mapping.shrink_to_fit();
         self.mapping
     }
 

@@ -7,6 +7,7 @@
 
 mod breaks;
 mod build;
+pub(crate) mod comma;
 mod deserialize;
 pub mod edit;
 mod error;

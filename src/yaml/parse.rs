@@ -10,7 +10,7 @@ use super::error::ParseError;
 use super::event::{self, Event, SpannedEvent};
 use super::limit::{AliasBudget, CopyCost};
 use super::mapping_builder::{self, MappingBuilder};
-use super::{MAX_DEPTH, Node, TOO_DEEP_MESSAGE, Value, breaks, scalar, typo};
+use super::{MAX_DEPTH, Node, TOO_DEEP_MESSAGE, Value, breaks, comma, scalar, typo};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 
@@ -35,7 +35,7 @@ pub enum Duplicates {
 /// Returns `INVALID_YAML` for input that Kubernetes rejects or interprets differently from this parser, and for nesting
 /// deeper than 1,000 levels. Returns `DUPLICATE_KEY` for a duplicate key under [`Duplicates::Refuse`].
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
-    build_tree(Builder::new(source, duplicates), text, span).map_err(|error| {
+    let tree = build_tree(Builder::new(source, duplicates), text, span).map_err(|error| {
         let diagnostic = error.into_diagnostic(source);
         // With a typographic dash, `– name: a` parses as a mapping entry instead of a list item. A second such line
         // then causes a duplicate key error. Report the dash instead.
@@ -44,8 +44,14 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
         } else {
             None
         };
-        typo.unwrap_or(diagnostic).into()
-    })
+        typo.unwrap_or(diagnostic)
+    })?;
+    if duplicates == Duplicates::Refuse
+        && let Some(entry) = comma::find(&tree, text)
+    {
+        return Err(comma::error(code::INVALID_YAML, entry).into());
+    }
+    Ok(tree)
 }
 
 /// Parses a document like [`parse`], but keeps only the scalar fields, `metadata` and `spec` of each object. All other
@@ -205,7 +211,10 @@ impl Builder {
             open.range.end = end;
         }
         let value = match open.kind {
-            Collection::Sequence(items) => Value::Sequence(items),
+            Collection::Sequence(mut items) => {
+                items.shrink_to_fit();
+                Value::Sequence(items)
+            }
             Collection::Mapping(mapping) => Value::Mapping(mapping.finish()),
         };
         self.anchor_and_attach(value, open.cost, open.anchor, open.range)

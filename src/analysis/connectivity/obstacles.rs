@@ -143,6 +143,12 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             check_write_path(topology, &Peers::new(topology, policies), blocked),
             topology.check_unique_addresses(),
             check_outgoing(&[Role::Broker, Role::NameServer, Role::Controller]),
+            topology
+                .inventory
+                .unsure
+                .iter()
+                .find(|container| container.may_be_server())
+                .map(|container| maybe_blocked_by(reasons::UNKNOWN_WORKLOAD, &container.identity)),
         ]);
         let broker_address_obstacle = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
             match checker.resolve_hop(broker, Listener::Main, Position::SameNamespace) {

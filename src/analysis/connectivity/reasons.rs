@@ -340,3 +340,11 @@ pub(super) const BINDS_LOOPBACK: ObstacleReason = ObstacleReason {
     ),
     remedy: Some(Localized("remove `bindAddress`", "请删除 `bindAddress`")),
 };
+
+pub(super) const UNKNOWN_WORKLOAD: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "a workload with RocketMQ's image has an unknown start script, and may run another server",
+        "有工作负载使用 RocketMQ 镜像，但启动脚本未知，它可能运行着其他服务端",
+    ),
+    remedy: Some(Localized("add the ConfigMap with that script to the input", "请把包含该脚本的 ConfigMap 加入输入")),
+};

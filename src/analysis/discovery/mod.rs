@@ -34,7 +34,7 @@ mod memory;
 mod model;
 mod network;
 mod operator;
-mod pinned;
+pub(crate) mod pinned;
 mod scripts;
 pub mod shell;
 mod start;
@@ -154,6 +154,14 @@ pub struct Unclassified {
     pub container: String,
     /// The evidence that the container belongs to RocketMQ.
     pub evidence: Vec<Evidence>,
+}
+
+impl Unclassified {
+    /// Returns true for a long-running container with RocketMQ's image, whose start script may run any server.
+    pub(crate) fn may_be_server(&self) -> bool {
+        matches!(self.identity.kind.as_str(), "StatefulSet" | "Deployment" | "DaemonSet")
+            && self.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image)
+    }
 }
 
 impl Inventory {

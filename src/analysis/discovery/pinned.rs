@@ -53,7 +53,7 @@ pub(super) fn allowed_nodes(spec: PodSpec<'_>) -> Option<Vec<String>> {
 
 /// Returns the values that required node affinity allows for one of the Node labels in `keys`; `None` unless it lists
 /// them.
-pub(super) fn allowed_label_values(spec: PodSpec<'_>, keys: &[&str]) -> Option<Vec<String>> {
+pub(crate) fn allowed_label_values(spec: PodSpec<'_>, keys: &[&str]) -> Option<Vec<String>> {
     let path = FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     listed_values(spec.at(&path)?, keys)
 }

@@ -188,8 +188,12 @@ impl<'a> LintContext<'a> {
 
     /// Returns the location of `field` in a Service port. Falls back to the port's location if the field is absent.
     pub(super) fn port_location(&self, service: &Service, port: &ServicePort, field: &str) -> Option<Location> {
-        let node = self.object(&service.place)?.get("spec")?.items("ports").get(port.index)?;
+        let node = self.port_node(service, port)?;
         node.get(field).unwrap_or(node).location
+    }
+
+    pub(super) fn port_node(&self, service: &Service, port: &ServicePort) -> Option<&Node> {
+        self.object(&service.place)?.get("spec")?.items("ports").get(port.index)
     }
 }
 

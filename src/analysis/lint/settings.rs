@@ -5,8 +5,8 @@ use std::ops::Deref;
 
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Config, ConfigEntries, ConfigLocator, ConfigText, Container, DiscoveredComponent, Inventory, Scripts,
-    config_entries, file_entries,
+    Config, ConfigEntries, ConfigLocator, ConfigText, Container, DiscoveredComponent, ELECTION_KEYS, Inventory,
+    Scripts, config_entries, file_entries,
 };
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::source::{Location, Sources};
@@ -125,6 +125,11 @@ impl ServerConfig {
     /// Returns the value of `key`. Returns `default` if the key is certainly unset, and `None` if the value is unknown.
     pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
         if self.lacks_key(key) { Some(default) } else { self.value(key) }
+    }
+
+    /// Returns true if neither controllers nor DLedger can be enabled, whatever a start script does.
+    pub(super) fn has_fixed_role(&self) -> bool {
+        !self.has_master_election() && ELECTION_KEYS.iter().all(|key| self.value_or(key, "false").is_some())
     }
 
     /// Returns true if the entries are everything that the server reads, and are the same for all its Pods.

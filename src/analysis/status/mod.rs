@@ -66,7 +66,7 @@ string_enum! {
 pub struct Status {
     /// The overall verdict.
     pub health: Health,
-    /// The verdict in one or two sentences.
+    /// The verdict in a few sentences.
     pub summary: Vec<Message>,
     /// The time of the snapshot, in milliseconds since the Unix epoch.
     pub time: i64,

@@ -19,6 +19,8 @@ pub(super) struct Outcome {
     has_assessed: bool,
     /// The broker groups to which producers cannot send.
     pub(super) blocked_groups: BTreeSet<String>,
+    /// A consequence that belongs in the first line of the report.
+    pub(super) headline: Option<Message>,
     /// True if some sends may fail, although no broker group is known to be blocked.
     pub(super) may_affect_producers: bool,
     /// True if the check needs a fact that the snapshot's collector could not read yet.
@@ -36,6 +38,7 @@ impl Outcome {
             not_applicable: Gaps::new(),
             has_assessed: false,
             blocked_groups: BTreeSet::new(),
+            headline: None,
             may_affect_producers: false,
             needs_newer_snapshot: false,
             consumer_groups: BTreeSet::new(),

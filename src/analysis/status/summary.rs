@@ -13,7 +13,7 @@ use super::{BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, Health, c
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
-/// Returns the verdict: one sentence about the overall health, and a second one if consumer groups have problems.
+/// Returns the verdict: one sentence about the overall health, followed by those about consumers and data.
 /// `outcomes` and `checks` describe the same checks, in the same order.
 pub(super) fn sentences(
     topology: &Topology<'_>,
@@ -36,6 +36,7 @@ pub(super) fn sentences(
         }
     };
     let reported = outcomes.iter().zip(checks).filter(|(_, check)| check.state != CheckState::Ignored);
+    let headlines = reported.clone().filter_map(|(outcome, _)| outcome.headline.clone());
     let consumer_sentence = match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect_set().len() {
         0 if health == Health::Healthy
             && count(CheckState::Ignored) == 0
@@ -47,7 +48,7 @@ pub(super) fn sentences(
         1 => Some(msg!("One consumer group has a problem.")),
         count => Some(msg!("{} consumer groups have problems.", count)),
     };
-    std::iter::once(health_sentence).chain(consumer_sentence).collect()
+    std::iter::once(health_sentence).chain(consumer_sentence).chain(headlines).collect()
 }
 
 fn effect_on_producers(topology: &Topology<'_>, production: &Production<'_>) -> Message {

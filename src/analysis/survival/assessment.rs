@@ -130,6 +130,8 @@ pub(crate) enum AssumptionKind {
     Isolated,
     /// The listed Pods are assumed to reach their peers, although the input does not show that.
     PeersReachable,
+    /// The listed workloads have an unknown start script, and are assumed to run no server.
+    UnknownWorkloads,
     /// The listed nodes are cordoned.
     Cordoned,
     /// No required rule spreads the listed workloads across zones, so any of their Pods may be in the failed zone.

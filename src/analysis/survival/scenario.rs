@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Status;
+use super::{Status, ZoneRule};
 use crate::cluster::Role;
 use crate::cluster::model::{Model, PodGroup};
 
@@ -165,8 +165,8 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
     quorum_groups.chain(stateless_groups.filter(|pod_group| pod_group.circle.is_some()))
 }
 
-/// Returns the Pods that stay Pending. Each is pinned to the same node as another Pod, and anti-affinity forbids
-/// sharing that node. Skips the groups for which the live status shows where a Pod runs.
+/// Returns the Pods that stay Pending. Each is pinned to a node or to zones that its anti-affinity or zone spread
+/// forbids. Skips the groups for which the live status shows where a Pod runs.
 pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
     let mut pending = BTreeSet::new();
     for pod_group in groups_with_required_anti_affinity(model) {
@@ -178,6 +178,20 @@ pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTree
         for (pod, node) in pod_group.pods.iter().zip(&pod_group.nodes) {
             let was_free = occupied.insert(node.as_str());
             if !was_free {
+                pending.insert(pod.as_str());
+            }
+        }
+    }
+    // With fewer eligible zones than `minDomains`, each zone admits only `maxSkew` Pods.
+    let mut admitted: BTreeMap<_, usize> = BTreeMap::new();
+    for pod in model.pod_groups().flat_map(|pod_group| &pod_group.pods) {
+        if let Some(ZoneRule { allowed, spread: Some(spread), .. }) = status.zone_rules.get(pod)
+            && (1..spread.min_domains as usize).contains(&allowed.len())
+            && !status.placement.contains_key(pod)
+        {
+            let count = admitted.entry((spread.id, allowed)).or_default();
+            *count += 1;
+            if *count > allowed.len().saturating_mul(spread.max_skew as usize) {
                 pending.insert(pod.as_str());
             }
         }

@@ -1,5 +1,6 @@
 //! `rmq hosts`: prints hosts file entries for the broker names, for external clients.
 
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use clap::{ArgMatches, Command};
@@ -8,7 +9,7 @@ use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::hosts::{self, Form, Os};
-use crate::diagnostic::{Diagnostics, Message, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "hosts",
@@ -57,6 +58,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         return io::write_stdout(&lines);
     };
     let (name, text, encoding) = inputs::read_with_encoding(path)?;
+    check_is_hosts_file(&name, &text)?;
     let file = session.sources.add(name, text);
     let edited = access.and_then(|access| {
         if matches.get_flag("remove") {
@@ -65,4 +67,24 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         hosts::upsert(&access, &session.sources, file).into()
     });
     io::write_stdout_encoded(encoding, [session.report_to_result(edited)?.as_str()])
+}
+
+/// Rejects a file that has content but no entry. The command would print that file in full, including any secrets.
+fn check_is_hosts_file(name: &str, text: &str) -> Result<(), Diagnostics> {
+    let first_words = text
+        .trim_start_matches('\u{feff}')
+        .split(['\n', '\r'])
+        .filter_map(|line| line.split('#').next()?.split_whitespace().next());
+    let is_address = |word: &str| word.split('%').next().is_some_and(|address| address.parse::<IpAddr>().is_ok());
+    if first_words.clone().next().is_none() || first_words.clone().any(is_address) {
+        return Ok(());
+    }
+    let mut error = Diagnostic::error(
+        code::UNREADABLE_FILE,
+        msg!("`{}` is not a hosts file: no line starts with an IP address", name),
+    );
+    if first_words.clone().any(|word| word.ends_with(':')) {
+        error = error.note(msg!("it looks like YAML: pass values and manifests with `-f`"));
+    }
+    Err(error.help(msg!("pass the machine's hosts file to `--apply`")).into())
 }

@@ -37,7 +37,7 @@ fn define(command: Command) -> Command {
     let output = "Output format: YAML documents, a JSON List, or only the names of the objects";
     let directory = "Write one file per object, KIND-NAME.yaml, to this directory instead of stdout";
     let components: Vec<&str> = selectors().collect();
-    let only = "Print only these objects, such as broker-g1 for one broker group. Components";
+    let only = "Print only these objects, such as broker-g1 for one broker group, with the shared jars that they mount. Components";
     let only = format!("{only}: {}", components.join(", "));
     let show = "Print the merged values and the source of each, instead of manifests";
     inputs::define(command).args([

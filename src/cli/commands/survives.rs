@@ -40,7 +40,7 @@ fn define(command: Command) -> Command {
 
 /// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
 fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    // Remove the `-f` files from a copy of the arguments, so that `load_values` reads only the `--set` flags.
+    // Remove the `-f` files from a copy of the arguments, so that only the `--set` flags remain.
     let mut remaining_args = matches.clone();
     let files: Vec<PathBuf> = remaining_args.remove_many("values").into_iter().flatten().collect();
     // Stdin can be read only once. Let `load_values` handle a repeated `-f -`.
@@ -51,9 +51,7 @@ fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagno
         let file = inputs::read_manifests_and_warn(session, path)?;
         session.inputs.push(Input::File(file));
     }
-    inputs::load_values(&remaining_args, session)?;
-    inputs::warn_if_all_empty(session, &session.inputs);
-    Ok(())
+    inputs::load_values_or_manifests(&remaining_args, session)
 }
 
 /// Splits lists of names at whitespace and at ASCII or Chinese commas. Valid names never contain these characters.

@@ -85,7 +85,7 @@ impl FreeTextMasker<'_> {
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
         let is_assignment = value.is_some() || rest.trim_start().starts_with('=');
-        if (self.is_public_config_key)(name.trim_start_matches("-D")) && is_assignment {
+        if (self.is_public_config_key)(config_key(name)) && is_assignment {
             return (whole_word, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
         if context == WordContext::PublicValue || self.public_words.contains(&word) || is_non_secret_word(word) {
@@ -101,7 +101,7 @@ impl FreeTextMasker<'_> {
         let is_public = |word: &str| self.public_words.contains(&word);
         // Up to three characters are too short for a variable name, and numbers that short are not treated as secrets.
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
-        let is_safe_name = is_public(name) || is_variable || name.starts_with("-D") || is_option(name);
+        let is_safe_name = is_public(name) || config_key(name) != name || is_variable || is_option(name);
         if !is_safe_name {
             return 0;
         }
@@ -143,6 +143,14 @@ pub(crate) fn parse_yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
     let key = if is_quoted { word } else { word.strip_suffix(':')? };
     let is_allowed = |character: char| character.is_ascii_alphanumeric() || "._-/".contains(character);
     (key.starts_with(|first: char| first.is_ascii_alphabetic()) && key.chars().all(is_allowed)).then_some(key)
+}
+
+/// Removes the prefix of a JVM property, or of a `--set` path such as `broker.config.`.
+fn config_key(name: &str) -> &str {
+    match name.split_once(".config.").or_else(|| name.split_once(".configUnchecked.")) {
+        Some(("broker" | "namesrv" | "controller" | "proxy", key)) => key,
+        _ => name.trim_start_matches("-D"),
+    }
 }
 
 /// Returns true if `separator`, the text between two words, ends the value of a config key.

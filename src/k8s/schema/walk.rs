@@ -3,6 +3,7 @@
 use super::scalar;
 use super::types::{self, Field};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
+use crate::yaml::comma;
 use crate::yaml::{Entry, Node, Value, parse_bool, parse_int};
 
 /// The maximum number of list items to check. The limit bounds the output: an item of two bytes can cause a diagnostic
@@ -52,6 +53,9 @@ impl<'a> Validator<'a> {
         } else if let Some(fields) = types::fields(type_name) {
             self.check_entries(node, |validator, entry| match field_type(fields, &entry.key) {
                 Some(type_name) => validator.check_node(&entry.value, type_name),
+                None if comma::is_cut_off(node, entry) => {
+                    validator.diagnostics.push(comma::error(code::UNKNOWN_FIELD, entry))
+                }
                 None => validator.report_unknown_field(entry, fields),
             });
         }

@@ -32,6 +32,7 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
             Localized("your settings ({}) do not affect the result", "你的设置（{}）不影响结果")
         }
         AssumptionKind::PeersReachable => Localized("the other servers can reach {}", "其他服务端能够连接 {}"),
+        AssumptionKind::UnknownWorkloads => Localized("no server runs in {}", "{} 中没有运行服务端"),
         AssumptionKind::ZoneCount => Localized("the Pods can run in {} zones", "Pod 可以在 {} 个可用区中运行"),
         // The other kinds are not conditions of the verdict.
         _ => return None,
@@ -130,9 +131,12 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "A NetworkPolicy or a load-balanced address may cut these Pods off from their peers: {}.",
             "NetworkPolicy 或负载均衡地址可能使这些 Pod 与其他服务端不通：{}。",
         ),
+        AssumptionKind::UnknownWorkloads => {
+            Localized("Not assessed, because the start script is unknown: {}.", "启动脚本未知，因此未评估：{}。")
+        }
         AssumptionKind::Unschedulable => Localized(
-            "Unschedulable because of required anti-affinity, so treated as down: {}.",
-            "硬性反亲和性导致没有节点可供调度，按已停机处理：{}。",
+            "Unschedulable because of required anti-affinity or zone spread, so treated as down: {}.",
+            "硬性反亲和性或可用区分布约束导致没有节点可供调度，按已停机处理：{}。",
         ),
         AssumptionKind::NotSpread => Localized(
             "No required rule spreads these Pods across zones, so they may share one zone: {}. In `rmq` values, set \

@@ -59,6 +59,12 @@ impl Setup {
         setup.status = reader.status;
         setup.has_slow_timers =
             inventory.parts.iter().any(|component| has_slow_timers(|key| inventory.pod_setting(component, 0, key)));
+        let unknown = inventory
+            .unsure
+            .iter()
+            .filter(|container| container.may_be_server())
+            .map(|container| &container.identity.name);
+        setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::UnknownWorkloads, unknown));
         let mut uncertain = BTreeSet::new();
         for pod in isolated {
             let list = if pod.is_certain { &mut setup.status.isolated } else { &mut uncertain };

@@ -73,7 +73,7 @@ fn name_and_file_args(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)>
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
     let Some((name, path)) = name_and_file_args(matches) else { return Ok(()) };
-    inputs::load_values(matches, session)?;
+    inputs::load_values_or_manifests(matches, session)?;
     let release = RequestedRelease { name, ..inputs::requested_release(matches, session) };
     let (file, corefile, encoding) = inputs::read_with_encoding(&path)?;
     let source = session.sources.add(file.clone(), corefile);

@@ -178,7 +178,8 @@ fn misread_number_message(path: &str, literal: &str, parsed: &str) -> Message {
 
 /// Suggests the default if `text` is a prefix of it, such as `5.5` for `5.5.0`.
 pub(super) fn suggest_default(default: &str, text: &str) -> Option<String> {
-    (!text.is_empty() && default.starts_with(text)).then(|| format!("use `{default}`"))
+    // Only zero components may be added: `10` does not mean `100Gi`, and `5` does not mean `5.5.0`.
+    matches!(default.strip_prefix(text), Some("" | ".0")).then(|| format!("use `{default}`"))
 }
 
 /// Returns true if both strings denote the same integer, such as `04` and `4`.

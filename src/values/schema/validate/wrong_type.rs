@@ -37,9 +37,11 @@ fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Messag
     match (&target.node.value, kind) {
         // Only list items are reported as null: `--set a[2]=x` fills the skipped indexes with nulls.
         (Value::Null, _) => "set every list item, starting at index `[0]`".into(),
-        (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
-            Some(number) => msg!("use `{}`", number),
-            None => general_help(kind).into(),
+        (Value::String(text), Kind::Number { min, max, .. }) if !target.is_secret => match extract_number(text) {
+            Some(number) if (i128::from(*min)..=i128::from(*max)).contains(&i128::from(number)) => {
+                msg!("use `{}`", number)
+            }
+            _ => general_help(kind).into(),
         },
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => {
             "use a single string".into()
@@ -53,9 +55,10 @@ fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Messag
     }
 }
 
-/// Extracts the only number in a string, such as `2,` or `2#two`.
+/// Extracts a number from among stray punctuation or a comment, as in `2,` or `2#two`. A sign, a unit or a factor is
+/// part of the meaning, so `10k` and `6000/min` give `None`.
 fn extract_number(text: &str) -> Option<u64> {
-    text.trim_matches(|ch: char| !ch.is_ascii_digit()).parse().ok()
+    text.split('#').next()?.trim_matches(|ch: char| ch.is_whitespace() || ",;，；'\"`“”‘’".contains(ch)).parse().ok()
 }
 
 /// Returns help for a number or boolean in a string field. Quoting is suggested only if the result would be valid.

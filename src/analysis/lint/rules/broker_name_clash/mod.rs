@@ -138,7 +138,7 @@ struct Registration {
 fn image_or_script_registration<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Registration> {
     let config = &server.config;
     let uses_image_config = server.component.files().contains(&FileId::SHIPPED);
-    let is_scripted = matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.has_master_election();
+    let is_scripted = matches!(config.completeness, Completeness::Scripted(Some(_))) && config.has_fixed_role();
     if !uses_image_config && !is_scripted {
         return None;
     }

@@ -1,4 +1,4 @@
-//! A `brokerIP1` or `brokerIP2` that is a loopback address, or a `brokerIP1` that includes a port.
+//! A `brokerIP1` or `brokerIP2` that is a loopback address.
 
 use super::{Check, Rule, ServerConfig, Suppression, broker_address};
 use crate::analysis::lint::shared::hosts::{is_loopback, is_placeholder};
@@ -33,7 +33,8 @@ fn check_broker_ip(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnos
     let message = if is_loopback(address) || (has_port && is_loopback(host)) {
         msg!("the broker advertises `{}`: every client connects to its own host", address)
     } else if has_port {
-        msg!("`{}` includes a port: RocketMQ appends another, so clients cannot connect", address)
+        let message = msg!("`{}` includes a port: RocketMQ appends another, so clients cannot connect", address);
+        return Some(entry.value.error(broker_address::CODE, message).help(broker_address::BROKER_IP_HELP));
     } else {
         return broker_address::check_placeholder(config, entry);
     };

@@ -8,7 +8,8 @@ use crate::analysis::discovery::{Service, ServicePort};
 use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
-use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::diagnostic::{Code, Diagnostic, Message, msg, nearest};
+use crate::k8s::documents::Object;
 use crate::k8s::schema;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::Node;
@@ -65,6 +66,39 @@ fn check_kind(object: &Node) -> Option<Diagnostic> {
     };
     let location = object.as_mapping()?.iter().next()?.key_location;
     Some(Diagnostic::error(CODE, "the API server rejects this object: it has no `kind`").at(location).help(help))
+}
+
+/// Reports a misspelt kind in a built-in API group. Discovery ignores such an object, or does not validate it.
+pub(crate) fn check_kind_spelling(object: &Object<'_>) -> Option<Diagnostic> {
+    const KINDS: [&str; 16] = [
+        "ConfigMap",
+        "CronJob",
+        "DaemonSet",
+        "Deployment",
+        "Ingress",
+        "Job",
+        "Namespace",
+        "NetworkPolicy",
+        "PersistentVolume",
+        "PersistentVolumeClaim",
+        "Pod",
+        "PodDisruptionBudget",
+        "Secret",
+        "Service",
+        "ServiceAccount",
+        "StatefulSet",
+    ];
+    let (version, kind) = (&object.identity.api_version, object.identity.kind.as_str());
+    if kind.is_empty()
+        || schema::knows(version, kind)
+        || kind.ends_with("List")
+        || ["Node", "ServiceCIDR", "IngressClass"].contains(&kind)
+    {
+        return None;
+    }
+    let intended = nearest(kind, KINDS.into_iter().filter(|known| schema::knows(version, known)))?;
+    let message = msg!("the API server rejects this object: `{}` has no kind `{}`", version, kind);
+    Some(Diagnostic::error(CODE, message).at(object.node.get("kind")?.location).help(Message::suggestion(intended)))
 }
 
 /// Reports an invalid `metadata.name`. A Service needs a DNS label, and other kinds need a DNS subdomain.

@@ -169,11 +169,12 @@ fn check_service_port(
     context: &LintContext<'_>,
     service: &Service,
     port: &ServicePort,
-    seen_node_ports: &mut BTreeSet<u16>,
+    seen_node_ports: &mut BTreeSet<(u16, String)>,
 ) -> Option<Diagnostic> {
     // 0 lets Kubernetes allocate a port.
     let number = port.node_port.as_ref().filter(|number| number.value > 0)?;
-    let is_duplicate = !seen_node_ports.insert(number.value);
+    let protocol = context.port_node(service, port).and_then(|node| node.get("protocol")?.as_str()).unwrap_or("TCP");
+    let is_duplicate = !seen_node_ports.insert((number.value, protocol.to_owned()));
     if let Some(owner) = context.inventory.node_ports.get(number)
         && (is_duplicate || *owner != service.identity)
     {

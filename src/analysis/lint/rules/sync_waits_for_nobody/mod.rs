@@ -25,7 +25,7 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
     pattern: "brokerRole=SYNC_MASTER",
     is_harmful: |file| {
         file.version.is_some_and(|version| version >= V5)
-            && !file.has_master_election()
+            && file.has_fixed_role()
             && (file.lacks_key("inSyncReplicas") || file.number("inSyncReplicas") == Some(1))
     },
     severity: Severity::Warning,

@@ -6,10 +6,13 @@
 //!   `whenUnsatisfiable`.
 
 use super::{ModelCheck, Rule};
+use crate::analysis::discovery::pinned::allowed_label_values;
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::{Cluster, Fact};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
-use crate::k8s::topology::{is_required_zone_spread, topology_key_location};
+use crate::k8s::topology::{ZONE_LABEL, is_required_zone_spread, topology_key_location};
+use crate::k8s::view::PodSpec;
+use crate::yaml::{Node, mapping};
 
 pub(crate) const CODE: Code = Code { number: 339, name: "zone-count" };
 
@@ -27,6 +30,25 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         diagnostics.push(finding);
     }
     for process in cluster.processes().filter(|process| process.workload.zones.is_some()) {
+        let pod = Node::generated(mapping([("affinity", process.workload.affinity.value.clone())]));
+        let allowed = if process.workload.node_selector.contains_key(ZONE_LABEL) {
+            1
+        } else {
+            allowed_label_values(PodSpec::new(&pod), &[ZONE_LABEL]).map_or(0, |names| names.len())
+        };
+        if (1..zones.value as usize).contains(&allowed) {
+            let message = msg!(
+                "`zones` is {}, but the scheduling rules of `{}` allow only {}: Pods can stay Pending",
+                zones.value,
+                process.role.section(),
+                allowed
+            );
+            diagnostics.push(
+                zones
+                    .warning(CODE, message)
+                    .help("allow more zones in `nodeSelector` and `affinity`, or remove `zones`"),
+            );
+        }
         if let Some(constraint) = process.workload.topology_spread.iter().find(|node| is_required_zone_spread(node)) {
             let field = format!("{}.topologySpread", process.role.section());
             let message = msg!("`{}` duplicates the constraint that `zones` adds: Kubernetes rejects the Pods", field);

@@ -21,7 +21,8 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         let read_log = msg!("read the broker's `store.log`, and check its CPU and disk");
         if master.setting_number("brokerPermission").is_some_and(|permission| permission & READ_PERMISSION == 0) {
             let message = msg!("`{}` forbids reads: consumers receive none of its messages", name);
-            outcome.report(
+            report(
+                outcome,
                 Diagnostic::error(CODE, message).help(msg!("set its `brokerPermission` to 6, or to 4 for read-only")),
             );
         }
@@ -34,14 +35,14 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
                     name,
                     size(bytes)
                 );
-                outcome.report(Diagnostic::error(CODE, message).help(read_log.clone()));
+                report(outcome, Diagnostic::error(CODE, message).help(read_log.clone()));
             }
         }
         if let (Some(seconds @ OVERDUE_SECONDS..), Some(1..)) =
             (master.stat("timerReadBehind"), master.stat("timerCongestNum"))
         {
             let message = msg!("`{}` delivers timer messages {} late", name, duration(seconds));
-            outcome.report(Diagnostic::warning(CODE, message).help(read_log));
+            report(outcome, Diagnostic::warning(CODE, message).help(read_log));
         }
     }
 }
@@ -59,4 +60,9 @@ fn undispatched_bytes(master: &Broker) -> Option<u64> {
     let [start, end] = master.samples("commitLogMaxOffset")?;
     let is_stuck = end.saturating_sub(second) <= start.saturating_sub(first);
     Some(if is_stuck || first.min(second) > MAX_UNDISPATCHED_BYTES { second } else { 0 })
+}
+
+fn report(outcome: &mut Outcome, finding: Diagnostic) {
+    outcome.headline = Some(msg!("A master withholds messages from consumers."));
+    outcome.report(finding);
 }

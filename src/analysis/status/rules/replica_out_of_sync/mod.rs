@@ -76,6 +76,9 @@ fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut O
 fn check_replica(name: &str, state: ReplicaState, outcome: &mut Outcome) {
     let catch_up = || msg!("check again in a minute; if it is not catching up, read its log and restart it");
     let keep_store = msg!("copy its store before you restart it: it may hold the only copy of some messages");
+    if matches!(state, ReplicaState::Ahead(_)) {
+        outcome.headline = Some(msg!("A master has lost messages: keep its replica's volume."));
+    }
     let (message, help) = match state {
         ReplicaState::InSync => return outcome.pass(),
         ReplicaState::Unknown => {

@@ -59,6 +59,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             continue;
         };
         let help = msg!("raise `fileReservedTime` and the volume size to gain time; then let the group catch up");
+        outcome.headline = Some(msg!("Unconsumed messages are at risk of deletion."));
         outcome.report_consumer(&group.name, finding.help(help));
     }
 }
