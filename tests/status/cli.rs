@@ -21,7 +21,7 @@ fn exit_codes_and_json_follow_the_verdict() {
         let document: Value = serde_json::from_str(&output.stdout).unwrap();
         assert_eq!((output.code, &document["health"]), (code, &json!(health)));
         assert!(output.stdout.is_ascii() && output.stderr.is_empty(), "{}", output.transcript());
-        assert_eq!(document["checks"].as_array().unwrap().len(), 10);
+        assert_eq!(document["checks"].as_array().unwrap().len(), 16);
         assert_eq!(document["brokerGroups"][0]["name"], "rocketmq-broker");
     }
 }
@@ -45,7 +45,11 @@ fn ignored_checks_are_listed_and_do_not_affect_the_exit_code() {
 
 #[test]
 fn conflicting_arguments_are_rejected() {
-    let cases: [(&[&str], &str); 5] = [
+    let cases: [(&[&str], &str); 9] = [
+        (&["--collector", "--namesrv", "http://a:9876"], "not a URL"),
+        (&["--collector", "--namesrv", "a:99999"], "1 to 65535"),
+        (&["--collector", "--namesrv", "a：9876"], "U+FF1A"),
+        (&["--collector", "--namesrv", "$(b):2"], "contains `$`"),
         (&[], "a snapshot is required"),
         (&["--namesrv", "a:9876"], "need `--collector`"),
         (&["--collector", "-"], "cannot be combined"),
@@ -62,8 +66,8 @@ fn conflicting_arguments_are_rejected() {
 fn the_collector_script_quotes_its_options() {
     let default_script = rmq(&["status", "--collector"]).run().success();
     assert!(!default_script.contains("@JAR@") && !default_script.contains("@OPTIONS@"));
-    let script = rmq(&["status", "--collector", "--tls", "--namesrv", "a:1, $(b)':2"]).run().success();
-    let options = "RMQ_NAMESRV='a:1;$(b)'\\'':2'\nRMQ_TLS=true\n";
+    let script = rmq(&["status", "--collector", "--tls", "--namesrv", "a:1, [::1]:2"]).run().success();
+    let options = "RMQ_NAMESRV='a:1;[::1]:2'\nRMQ_TLS=true\n";
     assert!(script.contains(options));
     assert_eq!(script.replacen(options, "", 1), default_script);
 }
@@ -82,7 +86,7 @@ fn the_script_contains_the_jar() {
 
 #[test]
 fn every_check_is_explained_in_both_languages() {
-    for number in 801..=810 {
+    for number in 801..=816 {
         let code = format!("RMQ{number}");
         for (locale, heading) in [("C", "\n## Fix\n"), ("zh_CN.UTF-8", "\n## 解决办法\n")] {
             let page = rmq(&["explain", &code]).env("LC_ALL", locale).run().success();

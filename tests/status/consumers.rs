@@ -74,11 +74,10 @@ fn a_queue_is_stalled_if_its_messages_are_old_and_its_offset_does_not_move() {
     assert_check(&stalled_for_seconds(2460), CONSUMER_STALLED, Failed, "assigned to client `127.0.0.1@ship-1`");
     assert_check(&stalled_for_seconds(5), CONSUMER_STALLED, Passed, "Healthy");
     // The broker's clock is an hour ahead.
-    assert_check(&stalled_for_seconds(-3600), CONSUMER_STALLED, Passed, "Healthy");
-    // A consumer that works through a backlog looks the same as a broker whose clock is behind.
+    assert_check(&stalled_for_seconds(-3600), CONSUMER_STALLED, Passed, "the clocks differ");
     let progressing =
         with_changed_group(&stalled_for_seconds(3600), |group| group["queues"][0]["hasProgressed"] = true.into());
-    assert_check(&progressing, CONSUMER_STALLED, Passed, "Healthy");
+    assert_check(&progressing, CONSUMER_STALLED, Passed, "RMQ811");
     for key in ["oldestUnconsumed", "hasProgressed"] {
         let missing = with_changed_group(&stalled_for_seconds(3600), |group| remove(&mut group["queues"][0], key));
         assert_check(
@@ -112,16 +111,14 @@ fn different_subscriptions_within_a_consumer_group_are_reported() {
 }
 
 #[test]
-fn broadcasting_pop_and_grpc_consumers_do_not_affect_the_verdict() {
+fn pop_and_grpc_consumers_can_stall() {
     let changes = [
-        ("messageModel", json!("BROADCASTING"), stalled_for_seconds(3600)),
         ("consumeType", json!("CONSUME_POP"), stalled_for_seconds(3600)),
         ("hasUnregisteredConsumer", json!(true), without_clients(&stalled_for_seconds(3600))),
     ];
     for (key, value, snapshot) in changes {
         let snapshot = with_changed_group(&snapshot, |group| group[key] = value);
-        assert_eq!(assess(&snapshot).health, Health::Healthy);
-        assert_check(&snapshot, CONSUMER_STALLED, NotApplicable, "RMQ808, RMQ809, RMQ810: ");
+        assert_check(&snapshot, CONSUMER_STALLED, Failed, "check the proxies");
     }
 }
 

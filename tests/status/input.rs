@@ -15,7 +15,8 @@ fn terminal_output_and_encodings_do_not_change_the_report() {
     let text = snapshot();
     let expected = rmq(&["status", "-"]).stdin(text.clone()).run().success();
     let reformatted = serde_json::to_string_pretty(&serde_json::from_str::<serde_json::Value>(&text).unwrap()).unwrap();
-    let variants: [Vec<u8>; 6] = [
+    let variants: [Vec<u8>; 7] = [
+        format!("\u{1b}[0msh-4.2$ {text}").into(),
         format!("{NOTICE}{text}").into(),
         format!("$ sh collect.sh\nPicked up JAVA_TOOL_OPTIONS: -Xss1m\n{text}pod \"x\" deleted\n").into(),
         format!("\u{feff}{text}").into(),
@@ -43,6 +44,7 @@ fn unusable_input_is_explained() {
         (rmq(&["status", "--collector"]).run().success(), "is the collector script, not its output"),
         ("{\"rmqSnapshot\": 2, \"time\": \"now\"}".to_owned(), "has snapshot format 2, but this `rmq` reads format 1"),
         ("{\"rmqSnapshot\": 1}".to_owned(), "has an invalid field"),
+        (format!("{text}2026-01-01T00:00:00Z error: pod not found\n"), "an error message after its snapshot"),
         (text.repeat(2), "more than one snapshot"),
         ("mode: controller\n".to_owned(), "is not a status snapshot"),
     ];

@@ -7,7 +7,9 @@
 mod brokers;
 mod cli;
 mod consumers;
+mod fields;
 mod input;
+mod outcomes;
 mod recorded;
 mod servers;
 

@@ -9,6 +9,7 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::measure::{self, BenchmarkSubject};
+use super::scale::report_budget_row;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
@@ -47,6 +48,7 @@ pub fn run_benchmark() -> Result<bool> {
     let kubeconform = go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?;
     // kubeconform fills in the Go template `{{.ResourceKind}}{{.KindSuffix}}` to find each schema file.
     let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", write_json_schemas(&dir)?.display());
+    let is_small = check_peak_memory(&rmq, &dir)?;
     let subjects = [
         benchmark_subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
         benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter_file),
@@ -59,7 +61,23 @@ pub fn run_benchmark() -> Result<bool> {
         rmq_ms / kubeconform_ms
     );
     println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter_ms);
-    Ok(rmq_ms < kubeconform_ms && rmq_ms / quarter_ms <= MAX_GROWTH_RATIO)
+    Ok(is_small && rmq_ms < kubeconform_ms && rmq_ms / quarter_ms <= MAX_GROWTH_RATIO)
+}
+
+/// Lints 61 MiB of rendered clusters, and returns whether the peak memory is at most ten times that.
+fn check_peak_memory(rmq: &Path, dir: &Path) -> Result<bool> {
+    const INPUT_BYTES: usize = 61 << 20;
+    // The jars are single strings, which would make the input easier.
+    let output = Command::new(rmq).args(["render", "-n", "shop", "--set", "agent.embed=false"]).output()?;
+    anyhow::ensure!(output.status.success(), "rmq render failed");
+    let cluster = String::from_utf8(output.stdout)?;
+    let copies = (0..INPUT_BYTES / cluster.len()).map(|number| cluster.replace("shop", &format!("s{number:03x}")));
+    let file = dir.join("large.yaml");
+    fs::write(&file, copies.collect::<Vec<_>>().join("---\n"))?;
+    let peak_bytes = measure::measure_peak_memory(Command::new(rmq).arg("lint").arg(&file))?;
+    #[expect(clippy::cast_precision_loss, reason = "megabytes")]
+    let ratio = peak_bytes as f64 / INPUT_BYTES as f64;
+    Ok(report_budget_row("lint, peak memory / 61 MiB", &format!("{:>14} MB", peak_bytes / 1_000_000), ratio, 10.0))
 }
 
 /// Returns a subject that runs `program` with `arguments`, followed by the manifest file `file`.
