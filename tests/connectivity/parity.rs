@@ -58,7 +58,7 @@ const PATCH_CASES: &[(&str, &str, &str)] = &[
     ("{kind: StatefulSet, name: rocketmq-namesrv}, merge: {spec: {replicas: 2}}", "by-address", "yes yes yes"),
     ("{kind: NetworkPolicy, name: rocketmq-broker}, merge: {spec: {ingress: null}}", "accounts", "no no no"),
     ("{kind: NetworkPolicy, name: rocketmq-proxy}, merge: {spec: {ingress: null}}", "accounts", "yes yes no"),
-    ("{kind: NetworkPolicy, name: rocketmq-controller}, merge: {spec: {ingress: null}}", "accounts", "may may may"),
+    ("{kind: NetworkPolicy, name: rocketmq-controller}, merge: {spec: {ingress: null}}", "accounts", "no no no"),
     ("{kind: Service, name: rocketmq-proxy}, merge: {spec: {type: ClusterIP}}", "proxies", "yes yes no"),
     ("{kind: Service, name: rocketmq-proxy}, merge: {spec: {externalTrafficPolicy: Local}}", "proxies", "yes yes may"),
     ("{kind: Service, name: rocketmq-broker-1}, merge: {spec: {type: ClusterIP}}", "by-address", "may may no"),

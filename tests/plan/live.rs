@@ -108,7 +108,7 @@ fn a_restart_needs_schedulable_nodes_with_enough_memory() {
     for (old, expected) in [
         (live_with_nodes(false, "16Gi"), "Brokers restart one at a time"),
         (live_with_nodes(true, "16Gi"), "cordoned"),
-        (live_with_nodes(false, "4Gi"), "no node can satisfy"),
+        (live_with_nodes(false, "4Gi"), "too little free"),
     ] {
         let text = plan_text(&assess(&old, larger));
         assert!(text.lines().next().unwrap().contains(expected), "{text}");

@@ -20,6 +20,8 @@ pub(super) struct Topology<'a> {
     pub(super) has_routes: bool,
     /// The addresses of the servers that did not respond.
     silent: BTreeSet<&'a str>,
+    /// The silent servers that accepted the connection, which proves that the collector's network works.
+    hung: BTreeSet<&'a str>,
     /// True if any broker responded. If none did, the fault may be the collector's network instead of the brokers.
     reaches_brokers: bool,
     /// The addresses that share each short name.
@@ -61,6 +63,9 @@ impl<'a> Topology<'a> {
                 silent.remove(address);
             }
         }
+        let timeouts = snapshot.failures.iter().filter(|failure| failure.kind == "timeout" && snapshot.revision > 0);
+        let hung =
+            timeouts.map(|failure| failure.address.as_str()).filter(|address| silent.contains(address)).collect_set();
         for group in groups.values_mut() {
             group.drop_removed_replicas(&silent);
         }
@@ -69,6 +74,7 @@ impl<'a> Topology<'a> {
             groups,
             has_routes: snapshot.name_servers.iter().any(|server| server.groups.is_some()),
             silent,
+            hung,
             reaches_brokers: snapshot.brokers.iter().any(|broker| broker.responded),
             short_names,
         }
@@ -79,9 +85,13 @@ impl<'a> Topology<'a> {
         self.silent.contains(address)
     }
 
-    /// Returns true if a broker did not respond, although other brokers did.
+    /// Returns true if a broker did not respond, although it accepted the connection or other brokers responded.
     pub(super) fn is_broker_down(&self, address: &str) -> bool {
-        self.reaches_brokers && self.is_silent(address)
+        self.is_hung(address) || (self.reaches_brokers && self.is_silent(address))
+    }
+
+    pub(super) fn is_hung(&self, address: &str) -> bool {
+        self.hung.contains(address)
     }
 
     /// Returns a server's name for messages: the first label of its host name if that is unique, else its address.

@@ -69,14 +69,15 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     io::write_stdout_encoded(encoding, [session.report_to_result(edited)?.as_str()])
 }
 
-/// Rejects a file that has content but no entry. The command would print that file in full, including any secrets.
+/// Rejects a file of another format. The command would print that file in full, including any secrets.
 fn check_is_hosts_file(name: &str, text: &str) -> Result<(), Diagnostics> {
     let first_words = text
         .trim_start_matches('\u{feff}')
         .split(['\n', '\r'])
         .filter_map(|line| line.split('#').next()?.split_whitespace().next());
     let is_address = |word: &str| word.split('%').next().is_some_and(|address| address.parse::<IpAddr>().is_ok());
-    if first_words.clone().next().is_none() || first_words.clone().any(is_address) {
+    let is_structured = text.contains([':', '=', '{']) || text.contains("-----BEGIN");
+    if !is_structured || first_words.clone().next().is_none() || first_words.clone().any(is_address) {
         return Ok(());
     }
     let mut error = Diagnostic::error(

@@ -97,7 +97,11 @@ fn quoting_is_not_suggested_for_an_invalid_string() {
             "version: \"5.5\"",
             "RMQ013 1:10 `version` is `5.5`, but a `MAJOR.MINOR.PATCH` version is expected | use `5.5.0`",
         ),
-        ("--set version=5", "RMQ011 1:9 `version` is an integer, but a string is expected | use `5.5.0`"),
+        (
+            "--set version=5",
+            "RMQ011 1:9 `version` is an integer, but a string is expected | use the full version, such as `4.9.7`; to \
+             select an image, set `image.repository` and `image.tag`",
+        ),
         (
             "timezone: 8",
             "RMQ011 1:11 `timezone` is an integer, but a string is expected | use a tz database name, such as `UTC` \

@@ -45,6 +45,9 @@ fn check_group(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome
     let elected = group.sync_state.and_then(|state| state.master.as_deref());
     if let Some(down) = registered_masters().chain(elected).find(|address| topology.is_broker_down(address)) {
         finding = finding.note(msg!("its last master, `{}`, does not respond", topology.name(down)));
+        if topology.is_hung(down) {
+            finding = finding.note(msg!("it accepts connections, so its disk or its JVM may hang"));
+        }
     }
     if group.members.is_empty() {
         finding = finding.note(msg!("none of its brokers is registered with the name servers"));

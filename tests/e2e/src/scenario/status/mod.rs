@@ -47,8 +47,8 @@ pub const OTHER_CHART: Scenario = Scenario {
     run: run_on_other_chart,
 };
 
-/// A controller-mode cluster with ACL, TLS and NetworkPolicies. `rmq status` does not check proxies.
-const CLUSTER_ARGS: [&str; 4] = ["-f", "examples/accounts.yaml", "--set", "proxy=null"];
+/// A controller-mode cluster with ACL, TLS, NetworkPolicies and a proxy.
+const CLUSTER_ARGS: [&str; 4] = ["-f", "examples/accounts.yaml", "--set", "proxy.replicas=1"];
 /// The second topic of examples/accounts.yaml.
 const OTHER_TOPIC: &str = "payments";
 
