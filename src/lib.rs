@@ -19,6 +19,9 @@
 //! | [`diagnostic`] | errors and warnings, with their codes and source locations |
 //! | [`output`] | formats results and diagnostics as text, YAML or JSON |
 //!
+//! With the feature `k8s-openapi`, `Rendered::to_typed` converts an object to that crate's type, as kube-rs needs it.
+//! `tests/typed/src/example.rs` shows how.
+//!
 //! The types in their signatures are re-exported here. The other modules are hidden because they serve rmq's own front
 //! ends; `docs/ARCHITECTURE.md` describes them. Every released item keeps compiling at its released path.
 //!
@@ -26,6 +29,7 @@
 //! bytes for the same input. Only the `cli` and `sys` modules do I/O.
 
 pub mod diagnostic;
+pub mod import;
 pub mod output;
 pub mod pipeline;
 

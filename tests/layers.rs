@@ -102,9 +102,31 @@ fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item =
 
 #[test]
 fn modules_import_only_lower_layers() {
-    let module_imports = module_imports();
+    assert_layers("imports", module_imports());
+}
+
+#[test]
+fn analyses_import_only_lower_analyses() {
+    let mut imports = BTreeMap::<String, BTreeSet<String>>::new();
+    for path in files_under("src/analysis/", ".rs") {
+        let Some((module, file)) = path.trim_start_matches("src/analysis/").split_once('/') else { continue };
+        let code = read_code(&path);
+        let depth = file.split('/').filter(|part| *part != "mod.rs").count() + 1;
+        for prefix in ["crate::analysis::".to_owned(), "super::".repeat(depth)] {
+            // Skip `use super::*` in inline tests, but not a grouped import, which gives an empty name.
+            let code = code.replace("use super::*", "");
+            imports
+                .entry(module.to_owned())
+                .or_default()
+                .extend(identifiers_after(&code, &prefix).filter(|other| other != module));
+        }
+    }
+    assert_layers("analyses", imports);
+}
+
+fn assert_layers(table: &str, module_imports: BTreeMap<String, BTreeSet<String>>) {
     let mut lower_modules = BTreeSet::new();
-    for layer in architecture_table("imports").iter().map(|row| backticked_names(&row[0])) {
+    for layer in architecture_table(table).iter().map(|row| backticked_names(&row[0])) {
         for module in &layer {
             let used = module_imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
             let upward: Vec<&String> = used.difference(&lower_modules).collect();
@@ -228,8 +250,7 @@ fn dependency_tree(arguments: &[&str]) -> Option<BTreeSet<String>> {
 #[test]
 fn no_module_uses_the_path_attribute() {
     let files = [files_under("src/", ".rs"), files_under("edges/", ".rs")].concat();
-    // `rustfmt_modules.rs` is exempt: only rustfmt reads it.
-    for path in files.into_iter().filter(|path| !path.ends_with("/rustfmt_modules.rs")) {
+    for path in files {
         assert!(!read(&path).lines().any(|line| line.starts_with("#[path")), "{path} includes a file by path");
     }
 }
@@ -265,13 +286,14 @@ fn every_template_is_embedded_and_none_disables_escaping() {
     let environment = read("src/render/environment.rs");
     let mut rendering = read("src/cluster/scripts.rs");
     rendering.extend(files_under("src/render/", ".rs").iter().map(|path| read(path)));
-    let clients: String = files_under("src/clients/code/", ".rs").iter().map(|path| read(path)).collect();
+    let clients: String = files_under("src/clients/", ".rs").iter().map(|path| read(path)).collect();
     for path in files_under("templates/", "") {
         let name = path.trim_start_matches("templates/");
         let text: String = read(&path).split_whitespace().collect();
         assert!(!text.contains(concat!("|", "safe")), "{path} switches the escape off");
-        if name.starts_with("clients/") {
-            assert!(clients.contains(&format!("{path}\")")), "{path} is not embedded");
+        if name.contains('/') {
+            let embedding_source = if name.starts_with("monitoring/") { &rendering } else { &clients };
+            assert!(embedding_source.contains(&format!("{path}\")")), "{path} is not embedded");
             continue;
         }
         let suffix = Path::new(name).extension().and_then(|suffix| suffix.to_str());

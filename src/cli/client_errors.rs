@@ -1,4 +1,4 @@
-//! Finds the section of docs/client-errors.md that describes an error of a RocketMQ client.
+//! Finds the section of docs/client-errors.md that describes an error of a RocketMQ client or server.
 //!
 //! The page is the only table: the first line of each section lists its error texts in backticks.
 
@@ -9,8 +9,13 @@ const PAGES: [&str; 2] = [include_str!("../../docs/client-errors.md"), include_s
 
 /// Returns the section for an error message, or for a whole log line that contains one.
 ///
+/// In a stack trace, the last known cause wins.
+pub(crate) fn section(log: &str, language: Language) -> Option<String> {
+    log.rsplit("Caused by").find_map(|error| best_section(error, language))
+}
+
 /// The longest matching text wins, because one response code can have several causes.
-pub(crate) fn section(error: &str, language: Language) -> Option<String> {
+fn best_section(error: &str, language: Language) -> Option<String> {
     let error = normalize(error);
     let longest_match = |section: &str| {
         error_texts(section).map(normalize).filter(|text| error.contains(text)).map(|text| text.len()).max()
@@ -42,6 +47,16 @@ fn normalize(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn errors_from_real_logs_lead_to_their_section() {
+        let cases: Vec<_> = include_str!("../../tests/data/logged-errors.txt").split("\n== ").skip(1).collect();
+        assert!(cases.len() > 25);
+        for case in cases {
+            let (title, log) = case.split_once('\n').unwrap();
+            assert_eq!(section(log, Language::English).unwrap_or_default().lines().next(), Some(title), "{log}");
+        }
+    }
 
     #[test]
     fn every_listed_error_leads_to_its_own_section_in_both_languages() {

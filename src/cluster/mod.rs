@@ -8,6 +8,7 @@
 
 pub(crate) mod access_control;
 pub(crate) mod agent;
+pub(crate) mod agent_command;
 pub(crate) mod config;
 mod console;
 mod encryption;

@@ -2,7 +2,6 @@
 
 pub use crate::analysis::plan;
 pub use crate::k8s::{digest, patch as patches, schema as typed};
-pub use crate::pipeline::import;
 
 pub mod coredns {
     pub use crate::clients::coredns::{records_with_addresses as addressed, snippet_with_comments as printed, *};

@@ -17,6 +17,8 @@ pub struct Message {
     /// The English template with `{}` placeholders; `None` if the message was created from plain text.
     template: Option<&'static str>,
     args: Box<[MessageArg]>,
+    /// The index of the first quoted argument.
+    subject: Option<u8>,
 }
 
 /// The argument for one placeholder of a message.
@@ -33,26 +35,25 @@ const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
-    pub fn new(template: &'static str, arguments: Vec<MessageArg>) -> Self {
-        let mut pieces = template.split("{}");
-        let mut english = pieces.next().unwrap_or_default().to_owned();
-        let mut masked_args = Vec::with_capacity(arguments.len());
-        for (piece, argument) in pieces.zip(arguments) {
+    pub fn new(template: &'static str, mut arguments: Vec<MessageArg>) -> Self {
+        let (mut english, mut subject) = (String::new(), None);
+        super::template::walk(template, &mut |text, index| {
+            english += text;
+            let Some(argument) = index.and_then(|index| arguments.get_mut(index)) else { return };
             // After an odd number of backticks, the placeholder is inside a backtick quote.
-            let is_quoted = english.matches('`').count() % 2 == 1;
-            let argument = match argument {
-                MessageArg::Text(text) if is_quoted => MessageArg::Text(hide(&text, TextKind::Value)),
-                argument => argument,
-            };
+            if let MessageArg::Text(text) = argument
+                && english.matches('`').count() % 2 == 1
+            {
+                *text = hide(text, TextKind::Value);
+                subject = subject.or(index.and_then(|index| u8::try_from(index).ok()));
+            }
             english += argument.english();
-            english += piece;
-            masked_args.push(argument);
-        }
+        });
         // A secret can span two arguments: the key is in one and the value in the next. So mask the whole text too. If
         // that finds a secret, drop the template and arguments, so that translation cannot leak the secret.
         let masked = hide_in_quotes(&english);
         if masked == english {
-            Self { english: english.into(), template: Some(template), args: masked_args.into() }
+            Self { english: english.into(), template: Some(template), args: arguments.into(), subject }
         } else {
             masked.into()
         }
@@ -71,6 +72,11 @@ impl Message {
     /// Returns the template, with `{}` for each argument.
     pub fn template(&self) -> &str {
         self.template.unwrap_or(&self.english)
+    }
+
+    /// Returns the name that the message is about, such as a config key. Without one, returns the template.
+    pub(crate) fn subject(&self) -> &str {
+        self.subject.and_then(|index| self.args.get(usize::from(index))).map_or(self.template(), MessageArg::english)
     }
 
     /// Returns the formatted English text.
@@ -128,7 +134,7 @@ impl Serialize for Message {
 
 impl From<String> for Message {
     fn from(text: String) -> Self {
-        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default() }
+        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default(), subject: None }
     }
 }
 

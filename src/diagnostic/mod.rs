@@ -13,6 +13,7 @@ pub mod redact;
 pub(crate) mod shell;
 pub mod source;
 mod suggest;
+pub(crate) mod template;
 
 pub use code::Code;
 pub use edit::Edit;

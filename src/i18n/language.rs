@@ -1,5 +1,6 @@
 //! The output languages, and `Localized`, which pairs an English text with its Chinese translation.
 
+use crate::diagnostic::template;
 use crate::macros::string_enum;
 
 string_enum! {
@@ -24,12 +25,7 @@ impl Localized {
 
     /// Returns the text with its placeholders replaced by `args`. Braces inside an argument are kept as they are.
     pub fn format(self, language: Language, args: &[&str]) -> String {
-        let mut pieces = self.text(language).split("{}");
-        let mut text: String = pieces.next().into_iter().collect();
-        for (index, piece) in pieces.enumerate() {
-            text.extend([args.get(index).copied().unwrap_or("{}"), piece]);
-        }
-        text
+        template::fill(self.text(language), args)
     }
 }
 
@@ -41,4 +37,10 @@ impl Language {
             Self::Chinese => chinese,
         }
     }
+}
+
+/// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
+pub(crate) fn display_width(text: &str) -> usize {
+    // The CJK blocks of Unicode start at U+2E80.
+    text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }

@@ -11,4 +11,5 @@
 pub mod chinese;
 mod language;
 
+pub(crate) use language::display_width;
 pub use language::{Language, Localized};

@@ -2,6 +2,7 @@
 
 pub(crate) mod cidr;
 pub mod digest;
+pub(crate) mod dns;
 pub mod documents;
 pub(crate) mod load_balancer;
 pub mod patch;

@@ -202,3 +202,23 @@ impl Deref for Container<'_> {
         self.0
     }
 }
+
+/// Escapes `$$`, which Kubernetes reduces to `$` in arguments and environment variables.
+///
+/// The variable reference `$(NAME)` and its escaped form `$$(NAME)` are left unchanged.
+pub(crate) fn escape_dollars(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    let mut rest = text;
+    while let Some(start) = rest.find("$$") {
+        let (before, from_dollars) = rest.split_at(start);
+        let after = from_dollars.trim_start_matches('$');
+        let dollars = from_dollars.strip_suffix(after).unwrap_or_default();
+        escaped.extend([before, dollars]);
+        // Double the run of dollar signs, unless it starts a variable reference.
+        if !after.starts_with('(') {
+            escaped.push_str(dollars);
+        }
+        rest = after;
+    }
+    escaped + rest
+}

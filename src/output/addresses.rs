@@ -1,6 +1,7 @@
 //! Formats the addresses of a cluster as tables, CSV, JSON or firewalld commands.
 
 use crate::diagnostic::msg;
+use crate::i18n::display_width;
 use serde::Serialize;
 
 use super::translator::{Translate, Translator};
@@ -101,12 +102,6 @@ pub(super) fn format_table<const N: usize>(titles: [String; N], rows: impl Itera
     let mut lines: Vec<String> = rows.iter().map(line).collect();
     lines.dedup();
     lines.concat()
-}
-
-/// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
-fn display_width(text: &str) -> usize {
-    // The CJK blocks of Unicode start at U+2E80.
-    text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 fn host_and_port(node: &ExternalPort) -> String {

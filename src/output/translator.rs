@@ -1,7 +1,7 @@
 //! Translates reports and tables through function pointers, so a build can omit the message catalogue.
 
 use super::one_line;
-use crate::diagnostic::Message;
+use crate::diagnostic::{Message, template};
 #[cfg(feature = "chinese")]
 use crate::i18n::{Language, chinese};
 
@@ -52,12 +52,7 @@ impl Translator {
     ///
     /// Use this for unquoted user input, which [`Self::message`] would translate if it matched a catalogue entry.
     pub(super) fn format(self, template: &'static str, args: &[&str]) -> String {
-        let mut text = String::new();
-        for (index, piece) in self.translate_text(template).split("{}").enumerate() {
-            text += piece;
-            text += args.get(index).copied().unwrap_or_default();
-        }
-        text
+        template::fill(&self.translate_text(template), args)
     }
 
     /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.

@@ -4,11 +4,10 @@
 //! whether one client can connect, and [`Address`](crate::clients::addresses::Address), a row of the address table.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
-use super::lint;
-use super::rendered;
 use crate::analysis::connectivity;
 use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
-use crate::analysis::load::{discover, load};
+use crate::analysis::lint::files::{address_findings, cap_at_warning};
+use crate::analysis::load::{discover, load, rendered};
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
@@ -70,7 +69,7 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
         Err(error) => return Report::failed(error),
     };
     let loaded = load(sources, &files);
-    let findings = lint::address_findings(sources, &loaded);
+    let findings = address_findings(sources, &loaded);
     // `load` skips a whole file if it looks like a Helm template. In that case, rerun discovery to use the file's valid
     // documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
@@ -119,7 +118,7 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
 /// If the values have patches, the unpatched manifests are analysed too, to show which addresses the patches change.
 fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let namespace = Some(cluster.release.namespace.as_str());
-    let Report { value: patched_objects, diagnostics } = super::render_patched(cluster, &[]);
+    let Report { value: patched_objects, diagnostics } = render::render_patched(cluster, &[]);
     let patched_connectivity = patched_objects.as_deref().and_then(|objects| {
         let (inventory, trees) = rendered::discover(objects);
         connectivity::connectivity(&inventory, &trees, namespace)
@@ -130,7 +129,7 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
         connectivity::access(&inventory, &trees, namespace)
     });
     Report::ok(connectivity::for_values(Access::from(cluster), patched_connectivity, unpatched_access))
-        .prepend(lint::cap_at_warning(&diagnostics))
+        .prepend(cap_at_warning(&diagnostics))
 }
 
 fn unknown_address_warning(inventory: &Inventory, component: &DiscoveredComponent) -> Option<Diagnostic> {

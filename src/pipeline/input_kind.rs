@@ -1,11 +1,10 @@
 //! Determines whether the inputs describe a cluster with values or with manifests.
 
-use super::expand;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Identity, is_manifest};
-use crate::values::{self, Input};
+use crate::values::{self, Input, resource};
 
 /// The form in which the inputs describe a cluster.
 pub(super) enum InputKind {
@@ -44,8 +43,8 @@ pub(super) fn classify_inputs(
 /// Returns each `RocketMQCluster` in a file, with the input that loads it as values.
 fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> {
     let mut clusters = Vec::new();
-    for document in expand::candidate_documents(sources, file) {
-        let document_input = expand::document_input(&document);
+    for document in resource::candidate_documents(sources, file) {
+        let document_input = resource::document_input(&document);
         let Ok(node) = document.read() else {
             // Keep the unparsable document: loading it as values later reports the syntax error.
             clusters.push((Identity::default(), document_input));

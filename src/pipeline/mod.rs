@@ -1,54 +1,45 @@
-//! The entry points of the library. Only this module combines the stages.
+//! The entry points of the library. They connect the stages, whose logic is in other modules.
 //!
 //! Inputs → values → cluster → checks → manifests.
 //!
 //! **Invariant:** if any diagnostic is an error, there is no result, so partial output is never printed.
 
 mod access;
-mod agent;
-mod charts;
 mod corefile;
-mod expand;
-pub mod import;
 mod input_kind;
-mod lint;
 #[cfg(feature = "cli")]
 mod live;
-mod object_size;
-mod patch;
 mod plan;
-mod post_render;
-mod rendered;
-mod select;
 mod status;
 mod survey;
 mod survival;
 
-use crate::analysis::lint::{check_cluster, without_ignored_warnings};
-use crate::cluster::{self, Cluster, RequestedRelease};
+use crate::analysis::lint::values::checked_cluster;
+use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Report, Severity};
 use crate::i18n::Language;
 use crate::render::install_notes::{self, ApplyCommands};
-use crate::render::{self, Rendered};
-use crate::values::{self, Input};
+use crate::render::{Rendered, patch, render_patched, render_selected};
+use crate::values::Input;
 
-pub use access::{access, connectivity};
-pub use charts::add_chart_origins;
-pub use corefile::{MergedCorefile, coredns, merge_corefile};
-pub use expand::SENTINEL;
+pub use crate::analysis::lint::charts::add_chart_origins;
 #[cfg(feature = "cli")]
-pub(crate) use lint::lint_unless_duplicates;
-pub use lint::{LintReport, lint};
+pub(crate) use crate::analysis::lint::files::lint_unless_duplicates;
+pub use crate::analysis::lint::files::{LintReport, lint};
+pub use crate::import;
 #[cfg(feature = "cli")]
-pub(crate) use live::{no_single_cluster_error, select_live_release};
-pub use plan::{assess, plan};
-#[cfg(feature = "cli")]
-pub(crate) use post_render::post_render_without_report;
-pub use post_render::{
+pub(crate) use crate::post_render::stream::post_render_without_report;
+pub use crate::post_render::stream::{
     ChangedObject, Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
     try_pass_through,
 };
+pub use crate::values::resource::SENTINEL;
+pub use access::{access, connectivity};
+pub use corefile::{MergedCorefile, coredns, merge_corefile};
+#[cfg(feature = "cli")]
+pub(crate) use live::{no_single_cluster_error, select_live_release};
+pub use plan::{assess, plan};
 pub use status::status;
 pub use survey::{Survey, survey};
 #[cfg(feature = "cli")]
@@ -90,7 +81,7 @@ pub struct ImageUse {
 /// `only` selects objects by `KIND/NAME` or by component. If it is empty, all objects are rendered.
 ///
 /// # Diagnostics
-/// Reports the diagnostics of [`values::load`], [`cluster::resolve`] and [`check_cluster`], and RMQ020 when `only`
+/// Reports the diagnostics of loading, resolving and checking the values, and RMQ020 when `only`
 /// selects nothing.
 ///
 /// # Examples
@@ -104,11 +95,9 @@ pub struct ImageUse {
 /// assert!(rmq::output::manifest::yaml(&manifests.objects).contains("name: rocketmq-namesrv"));
 /// ```
 pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, only: &[String]) -> Report<Manifests> {
-    cluster(sources, inputs, release).and_then(|cluster| render_cluster(cluster, only))
-}
-
-fn render_cluster(cluster: Cluster, only: &[String]) -> Report<Manifests> {
-    render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
+    cluster(sources, inputs, release).and_then(|cluster| {
+        render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
+    })
 }
 
 /// Returns every image of a cluster.
@@ -139,7 +128,7 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 /// Loads, resolves and checks values. A cluster is returned only if no diagnostic is an error.
 ///
 /// # Diagnostics
-/// Reports the diagnostics of [`values::load`], [`cluster::resolve`] and [`check_cluster`].
+/// Reports the diagnostics of loading, resolving and checking the values.
 ///
 /// # Examples
 /// ```
@@ -152,27 +141,7 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 /// assert_eq!(cluster.groups.len(), 2);
 /// ```
 pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
-    let mut report = cluster_with_all_findings(sources, inputs, release);
-    for input in inputs {
-        if let Input::File(file) = input
-            && !report.diagnostics.is_empty()
-        {
-            report.diagnostics = without_ignored_warnings(sources, *file, &report.diagnostics);
-        }
-    }
-    report.diagnostics.sort();
-    report
-}
-
-/// Like [`cluster()`], but keeps the findings that an `rmq:ignore` comment acknowledges.
-fn cluster_with_all_findings(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
-    let resolved = values::load(sources, inputs).and_then(|loaded| cluster::resolve(&loaded, release));
-    let mut checked = resolved.and_then(|cluster| {
-        let diagnostics = check_cluster(&cluster);
-        Report::ok(cluster).prepend(diagnostics)
-    });
-    checked.diagnostics.sort();
-    checked.fail_on_errors()
+    checked_cluster(sources, inputs, release)
 }
 
 /// Like [`cluster()`], but drops info diagnostics.
@@ -186,21 +155,6 @@ pub fn cluster_without_notes(sources: &Sources, inputs: &[Input], release: &Requ
     let mut report = cluster(sources, inputs, release);
     report.diagnostics.retain(|diagnostic| diagnostic.severity > Severity::Info);
     report
-}
-
-/// Renders the objects that `only` selects.
-fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
-    let selected = render_patched(cluster, only).and_then(|objects| select::select_objects(cluster, objects, only));
-    let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
-    selected.prepend(too_large).fail_on_errors()
-}
-
-/// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
-fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
-    Report::from(render::render(cluster, selectors)).and_then(|mut objects| {
-        let diagnostics = patch::apply(cluster, &mut objects);
-        Report::ok(objects).prepend(diagnostics).fail_on_errors()
-    })
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.

@@ -1,8 +1,8 @@
 //! The data for a diagram of third-party manifests: the components, the endpoints, and the findings of each workload.
 
-use super::lint::lint_loaded;
 use crate::analysis::connectivity;
 use crate::analysis::discovery::{ConfigText, FileId, Inventory, ObjectPath, Workload};
+use crate::analysis::lint::files::lint_loaded;
 use crate::analysis::load::{LoadedInput, load};
 use crate::cluster::Role;
 use crate::cluster::model::{Model, WorkloadFinding};

@@ -1,11 +1,13 @@
 //! The effect of a failure on a cluster that values or manifests describe.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
-use super::lint;
-use super::rendered::MultiDocumentYaml;
+use crate::analysis::lint::files::check_items;
+use crate::analysis::load::rendered::MultiDocumentYaml;
+use crate::analysis::load::{LoadedInput, load};
 use crate::analysis::survival::{Assessment, Failure, Outcome, Setup};
+use crate::analysis::{connectivity, lint};
 use crate::cluster::{Cluster, RequestedRelease};
-use crate::diagnostic::source::Sources;
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
 use crate::values::Input;
 
@@ -47,8 +49,7 @@ pub fn assessments(
     release: &RequestedRelease,
     failures: &[Failure],
 ) -> Report<Vec<Assessment>> {
-    let is_zone_failure = |_: &Setup| false;
-    load_worst_affected_cluster(sources, inputs, release, failures.first(), is_zone_failure)
+    load_worst_affected_cluster(sources, inputs, release, failures.first().map(Question::Failure))
         .try_map(|setup| failures.iter().map(|failure| assess(&setup, failure)).collect())
 }
 
@@ -64,10 +65,10 @@ pub(crate) fn default_assessments(
     release: &RequestedRelease,
     is_zone_requested: bool,
 ) -> Report<Vec<(Failure, Assessment)>> {
-    let is_zone_first = |setup: &Setup| is_zone_requested || setup.declares_zones;
-    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), is_zone_first).try_map(|setup| {
+    let question = Question::Default { is_zone_requested };
+    load_worst_affected_cluster(sources, inputs, release, Some(question)).try_map(|setup| {
         let mut all = Vec::new();
-        if is_zone_first(&setup) {
+        if question.is_about_zone(&setup) {
             all.push((Failure::OneNode, setup.assess_any_zone().map_err(unknown_outcome_error)?));
         }
         if is_zone_requested {
@@ -79,7 +80,7 @@ pub(crate) fn default_assessments(
         if survives_one_node {
             all.push((Failure::TwoNodes, assess(&setup, &Failure::TwoNodes)?));
         }
-        if survives_one_node && setup.has_zones() && !is_zone_first(&setup) {
+        if survives_one_node && setup.has_zones() && !question.is_about_zone(&setup) {
             all.extend(setup.assess_any_zone().ok().map(|zone| (Failure::OneNode, zone)));
         }
         Ok(all)
@@ -93,8 +94,24 @@ pub(crate) fn default_assessments(
 /// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
-    let is_zone_failure = |_: &Setup| false;
-    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), is_zone_failure)
+    load_worst_affected_cluster(sources, inputs, release, Some(Question::Failure(&Failure::OneNode)))
+}
+
+/// The failure that the verdict is about.
+#[derive(Clone, Copy)]
+enum Question<'a> {
+    Failure(&'a Failure),
+    /// Any one zone if that is requested or the values set `zones`; otherwise any one node.
+    #[cfg_attr(not(feature = "cli"), expect(dead_code, reason = "only the command line has a default"))]
+    Default {
+        is_zone_requested: bool,
+    },
+}
+
+impl Question<'_> {
+    fn is_about_zone(self, setup: &Setup) -> bool {
+        matches!(self, Self::Default { is_zone_requested } if is_zone_requested || setup.declares_zones)
+    }
 }
 
 /// How a failure affects one of several clusters in the input. The cluster with the lowest rank is reported.
@@ -111,14 +128,12 @@ enum ClusterRank {
 }
 
 /// Loads the cluster to assess, like [`setup`].
-/// If the input has several `RocketMQCluster` objects, prefers the first that does not survive `failure`. For a
-/// cluster that satisfies `is_zone_failure`, the failure of any one zone replaces `failure`.
+/// If the input has several `RocketMQCluster` objects, prefers the first that does not survive.
 fn load_worst_affected_cluster(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
-    failure: Option<&Failure>,
-    is_zone_failure: impl Fn(&Setup) -> bool,
+    question: Option<Question<'_>>,
 ) -> Report<Setup> {
     let for_values = |values: &[Input]| {
         super::cluster_without_notes(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster))
@@ -126,13 +141,13 @@ fn load_worst_affected_cluster(
     let clusters = match classify_inputs(sources, inputs, release) {
         Ok(InputKind::Values(values)) => return for_values(&values),
         Ok(InputKind::Clusters(clusters)) => clusters,
-        Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
+        Ok(InputKind::Manifests(files)) => return load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
     let rank = |report: &Report<Setup>| {
         let Some(setup) = &report.value else { return ClusterRank::InvalidValues };
-        match failure {
-            Some(failure) if clusters.len() > 1 => rank_cluster(setup, failure, is_zone_failure(setup)),
+        match question {
+            Some(question) if clusters.len() > 1 => rank_cluster(setup, question),
             // With a single cluster or no failure, there is nothing to compare.
             _ => ClusterRank::Survives,
         }
@@ -143,10 +158,13 @@ fn load_worst_affected_cluster(
     reports.min_by_key(rank).unwrap_or_else(|| Report::failed(Diagnostics::new()))
 }
 
-/// Ranks a cluster by the outcome of `failure`, or by that of losing any one zone if `is_zone_failure` is true.
-fn rank_cluster(setup: &Setup, failure: &Failure, is_zone_failure: bool) -> ClusterRank {
-    let assessed =
-        if is_zone_failure { setup.assess_any_zone().map_err(unknown_outcome_error) } else { assess(setup, failure) };
+fn rank_cluster(setup: &Setup, question: Question<'_>) -> ClusterRank {
+    let failure = if let Question::Failure(failure) = question { failure } else { &Failure::OneNode };
+    let assessed = if question.is_about_zone(setup) {
+        setup.assess_any_zone().map_err(unknown_outcome_error)
+    } else {
+        assess(setup, failure)
+    };
     let Ok(assessment) = assessed else { return ClusterRank::CannotBeAssessed };
     let survives = assessment.outcome().is_survived();
     let is_unrelated = matches!(failure, Failure::Named(names) if !names.iter().any(|name| setup.is_known_name(name)));
@@ -156,11 +174,30 @@ fn rank_cluster(setup: &Setup, failure: &Failure, is_zone_failure: bool) -> Clus
     if survives { ClusterRank::Survives } else { ClusterRank::Fails }
 }
 
+/// Returns the cluster that manifests describe, with its live status and the lint findings that affect a failure.
+///
+/// # Diagnostics
+/// Reports `INVALID_YAML` for a file that cannot be parsed.
+fn load_survival_setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
+    let loaded = load(sources, files);
+    let LoadedInput { inventory, trees, config_files, .. } = &loaded;
+    let mut setup = Setup::from_manifests(
+        inventory,
+        sources,
+        &connectivity::clusters(inventory, trees),
+        &connectivity::isolated_pods(inventory, trees),
+    );
+    let mut findings = lint::check_model(setup.model());
+    findings.extend(lint::check_manifests(inventory, sources, trees, config_files).findings);
+    setup.add_findings(&lint::root_causes(&findings), &lint::MESSAGE_LOSS_CODES);
+    Report::ok(setup).prepend(check_items(sources, &loaded).findings).fail_on_errors()
+}
+
 /// Renders a cluster with its patches, and builds the `Setup` from the resulting manifests.
 fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
     super::render_patched(cluster, &[]).map(|objects| {
         let yaml = MultiDocumentYaml::new(&objects);
-        let setup = lint::load_survival_setup(&yaml.sources, &[yaml.file]).value;
+        let setup = load_survival_setup(&yaml.sources, &[yaml.file]).value;
         setup.map_or_else(|| Setup::from(cluster), |setup| setup.with_values(cluster))
     })
 }

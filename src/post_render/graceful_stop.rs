@@ -14,6 +14,7 @@ use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view;
 use crate::render::shell_quote;
+use crate::rocketmq::jvm;
 use crate::yaml::{FieldPath, Node, Value, list};
 
 pub(super) const PASS: Pass = Pass {
@@ -246,8 +247,7 @@ fn java_command(
     let options = env_entry(container_spec, "JAVA_OPT_EXT").and_then(|entry| entry.get("value")).and_then(Node::as_str);
     let options = options.filter(|options| options.contains("-Xmx"));
     let options = options.ok_or("the image's start script sets the heap size; set -Xms and -Xmx in JAVA_OPT_EXT")?;
-    let has_collector =
-        options.split_whitespace().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
+    let has_collector = options.split_whitespace().any(jvm::selects_collector);
     let collector = if has_collector { "" } else { " -XX:+UseG1GC" };
     let (class, log_name) = main_class_and_log_name(program.role);
     let logback = if version.is_v5() { logback_option(log_name) } else { String::new() };

@@ -20,6 +20,7 @@ mod ports;
 mod security;
 mod selector;
 mod strategy;
+pub(crate) mod stream;
 mod target;
 
 use crate::diagnostic::{Message, msg};

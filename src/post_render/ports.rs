@@ -10,6 +10,7 @@ use crate::cluster::DEFAULT_NODE_PORT_RANGE;
 use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::Container;
+use crate::rocketmq::lists;
 use crate::rocketmq::ports::DLEDGER;
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -118,13 +119,10 @@ impl ExternalService<'_> {
     fn check_port_removable(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
         let Config::Files(files) = &self.broker.config else { return Err("its config file is unknown".into()) };
-        // A DLedger peer is written as `ID-HOST:PORT`.
-        let host = |peer: &str| {
-            let without_id = peer.split_once('-').map_or(peer, |(_, rest)| rest);
-            let address = if listener == Listener::Raft { without_id } else { peer };
-            address.split(':').next().unwrap_or_default().trim().to_owned()
+        let names_this_service = |list: &str| match listener {
+            Listener::Raft => lists::peers(list).any(|(_, address)| self.is_service_host(lists::host(address))),
+            _ => self.is_service_host(lists::host(list.trim())),
         };
-        let names_this_service = |peers: &str| peers.split(';').any(|peer| self.is_service_host(&host(peer)));
         let mut values = files.iter().filter_map(|file| self.inventory.setting(*file, key));
         if values.any(|value| names_this_service(&value)) {
             return Err(msg!(

@@ -9,13 +9,17 @@ mod environment;
 mod filters;
 pub mod install_notes;
 mod monitoring;
+mod object_size;
 mod objects;
+pub(crate) mod patch;
+mod patch_repair;
 pub mod rationale;
+mod select;
 mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
-use crate::diagnostic::Diagnostics;
 pub use crate::diagnostic::shell::shell_quote;
+use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
 use environment::Templates;
 use objects::Object;
@@ -120,6 +124,17 @@ impl Rendered {
         }
     }
 
+    /// Returns the object as a `k8s-openapi` type, or `None` if it has another `apiVersion` or `kind`.
+    ///
+    /// The type drops fields that its Kubernetes version does not have.
+    #[cfg(feature = "k8s-openapi")]
+    pub fn to_typed<K: k8s_openapi::Resource + serde::de::DeserializeOwned>(&self) -> serde_json::Result<Option<K>> {
+        if (self.api_version, self.kind) != (K::API_VERSION, K::KIND) {
+            return Ok(None);
+        }
+        serde_json::from_value(serde_json::to_value(patch::parse_without_locations(&self.text))?).map(Some)
+    }
+
     /// Returns true if `name` is the object's current name, or the name that earlier `rmq` versions gave the object.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         name == self.name || self.former_name() == Some(name)
@@ -207,4 +222,19 @@ fn content_hash(text: &str) -> String {
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();
     lines.sort_unstable();
     digest::hex(lines.join("\n").as_bytes()).chars().take(naming::CONTENT_HASH_LENGTH).collect()
+}
+
+/// Renders the objects that `only` selects.
+pub(crate) fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
+    let selected = render_patched(cluster, only).and_then(|objects| select::select_objects(cluster, objects, only));
+    let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
+    selected.prepend(too_large).fail_on_errors()
+}
+
+/// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
+pub(crate) fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
+    Report::from(render(cluster, selectors)).and_then(|mut objects| {
+        let diagnostics = patch::apply(cluster, &mut objects);
+        Report::ok(objects).prepend(diagnostics).fail_on_errors()
+    })
 }

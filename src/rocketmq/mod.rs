@@ -8,7 +8,9 @@
 
 mod failover;
 mod image;
+pub(crate) mod jvm;
 pub mod keys;
+pub(crate) mod lists;
 pub mod ports;
 pub mod properties;
 pub(crate) mod timer;

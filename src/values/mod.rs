@@ -10,6 +10,7 @@ mod document;
 pub mod editor;
 mod fields;
 mod load;
+pub(crate) mod resource;
 pub mod schema;
 mod show;
 mod starter;

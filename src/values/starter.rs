@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use super::{Exposure, Mode, ROOT, default_at};
+use crate::i18n::display_width;
 use crate::i18n::{Language, Localized};
 use crate::values::schema::display::clip;
 use crate::values::schema::find_path;
@@ -299,11 +300,6 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
         line.push_str(piece);
     }
     out.extend([&prefix, line.trim_end(), "\n"]);
-}
-
-/// Returns the width in terminal columns. Non-ASCII characters are assumed to be Chinese, which take two columns.
-fn display_width(text: &str) -> usize {
-    text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }
 
 /// Returns the indentation of the field at a dotted path: two spaces per level.

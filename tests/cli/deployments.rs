@@ -75,8 +75,8 @@ fn shared_name_servers_need_a_release_name_and_no_objects() {
 
 #[test]
 fn the_storage_examples_render_without_a_warning() {
-    for block in include_str!("../../docs/storage.md").split("```yaml\n").skip(1) {
-        let output = render(block.split_once("```").unwrap().0);
+    for block in casebook::markdown::blocks(include_str!("../../docs/storage.md"), "yaml") {
+        let output = render(block);
         assert!(!output.stdout.is_empty() && !output.stderr.contains("warning["), "{}", output.stderr);
     }
 }
@@ -93,8 +93,8 @@ fn a_quota_needs_limits_or_a_limit_range() {
         !lint(&(rejected + &object("LimitRange", "{limits: [{type: Container, default: {cpu: 1}}]}")))
             .contains("RMQ125")
     );
-    let (_, limits) = include_str!("../../docs/sizing.md").split_once("quota -->\n```yaml\n").unwrap();
-    let manifests = render(limits.split_once("```").unwrap().0).stdout;
+    let manifests =
+        render(casebook::markdown::blocks_after(include_str!("../../docs/sizing.md"), "quota -->")[0]).stdout;
     assert!(!manifests.is_empty() && !lint(&(manifests + &quota)).contains("RMQ125"));
 }
 

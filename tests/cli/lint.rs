@@ -204,10 +204,10 @@ fn findings_in_a_chart_name_the_template_and_the_value() {
 fn the_ci_examples_pass_a_healthy_cluster_and_fail_a_broken_one() {
     let healthy = include_str!("../data/lint/healthy.yaml");
     let broken = healthy.replace("brokerId=0", "brokerIP1=127.0.0.1");
-    let mut blocks = include_str!("../../docs/lint.md").split("```yaml\n").skip(1);
+    let mut blocks = casebook::markdown::blocks(include_str!("../../docs/lint.md"), "yaml").into_iter();
     // Each JSON pointer locates the `rmq` command in one YAML example: GitHub Actions, GitLab CI and pre-commit.
     for pointer in ["/jobs/rocketmq/steps/3/run", "/rocketmq/script/1", "/repos/0/hooks/0/entry"] {
-        let (block, _) = blocks.next().unwrap().split_once("```").unwrap();
+        let block = blocks.next().unwrap();
         let job: serde_json::Value = serde_yaml::from_str(block).unwrap();
         let (_, command) = job.pointer(pointer).unwrap().as_str().unwrap().split_once("rmq ").unwrap();
         for (manifests, code, has_finding) in [(healthy, 0, false), (&broken, 1, true)] {

@@ -11,15 +11,10 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Returns the code blocks that start with this fence.
-fn code_blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
-    text.split(fence).skip(1).map(|part| part.split("```").next().unwrap()).collect()
-}
-
 /// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
 fn last_yaml_example(text: &str) -> String {
     let mut example = String::new();
-    for block in code_blocks(text, "```yaml\n") {
+    for block in casebook::markdown::blocks(text, "yaml") {
         if !block.starts_with("---") {
             example.clear();
         }
@@ -44,7 +39,9 @@ fn every_hardening_pass_has_a_section_with_a_correct_example() {
             let (above, below) =
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
             let section = below.split("\n##").next().unwrap();
-            let [diff] = code_blocks(section, "```diff\n")[..] else { panic!("{path}: {name} needs one diff") };
+            let [diff] = casebook::markdown::blocks(section, "diff")[..] else {
+                panic!("{path}: {name} needs one diff")
+            };
             let input = last_yaml_example(&format!("{above}{section}"));
             let output = run_pass(name, &input);
             assert_ne!(output.text, input, "{path}: {name}\n{}", output.report);

@@ -2,18 +2,20 @@
 
 use super::endpoints::EndpointBuilder;
 use super::route::RouteKind;
-use super::server::Server;
 use super::topology::Topology;
-use crate::analysis::discovery::{Image, Workload, is_rendered_by_rmq};
+use crate::analysis::discovery::server::{Server, has_placeholder};
+use crate::analysis::discovery::{Image, Service, Workload, is_rendered_by_rmq};
 use crate::clients::connectivity::Assumptions;
 use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Endpoint, Tls};
 use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::PortRange;
+use crate::k8s::dns::ServiceDnsName;
 use crate::k8s::documents::{self, Object};
 use crate::k8s::view::{Container, POD_SPEC_PATH, PodSpec};
 use crate::rocketmq::Version;
+use crate::rocketmq::lists;
 use crate::values::{DnsStrategy, Exposure, LoadBalancer, StringMap, TrafficPolicy};
 use crate::yaml::Node;
 
@@ -98,12 +100,10 @@ fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Optio
     for server in &topology.servers {
         let keys = ["brokerIP1", "brokerIP2", "controllerAddr", "dLegerPeers"];
         for list in keys.into_iter().filter_map(|key| server.setting(key)).chain(server.name_server_list()) {
-            let host = list.split([';', ':']).next().filter(|host| super::route::is_host(host));
-            let Some((before, after)) = host.and_then(|host| host.split_once(".svc")) else { continue };
-            // The host has the form `[POD.]SERVICE.NAMESPACE.svc[.DOMAIN]`.
-            namespace = namespace.or_else(|| before.rsplit_once('.').map(|(_, last_label)| last_label.to_owned()));
-            let suffix = after.strip_prefix('.').map(|suffix| suffix.trim_end_matches('.'));
-            domain = domain.or_else(|| suffix.filter(|suffix| !suffix.is_empty()).map(str::to_owned));
+            let host = lists::addresses(&list).next().map(lists::host).filter(|host| super::route::is_host(host));
+            let Some(name) = host.and_then(ServiceDnsName::qualified) else { continue };
+            namespace = namespace.or(name.namespace.map(str::to_owned));
+            domain = domain.or(name.domain.map(str::to_owned));
         }
         if domain.is_some() {
             break;
@@ -128,34 +128,36 @@ fn is_broker_exposed<'a>(topology: &Topology<'a>, broker: &Server<'a>) -> bool {
         || broker.services.iter().any(|service| service.external_exposure().is_some())
 }
 
-/// Infers the `external` values that describe how the brokers are exposed outside the Kubernetes cluster.
-fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
-    let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
+/// Returns how the brokers are exposed outside the Kubernetes cluster, and the first one's load balancer.
+fn classify_exposure<'a>(topology: &Topology<'a>) -> (Exposure, Option<&'a Service>) {
+    let mut brokers = topology.servers_with_role(Role::Broker);
     // Third-party charts often expose only masters, so a slave without an external address is acceptable.
-    let needs_exposure =
-        |broker: &&Server<'_>| !broker.is_slave() || broker.has_master_election() || topology.is_rendered(broker);
-    let required_brokers = || topology.servers_with_role(Role::Broker).filter(needs_exposure);
-    let first_broker = required_brokers().next().or_else(|| topology.servers_with_role(Role::Broker).next());
-    let is_exposed = first_broker.is_some_and(|broker| is_broker_exposed(topology, broker))
-        && required_brokers().all(|broker| is_broker_exposed(topology, broker));
-    let route = first_broker.and_then(|broker| topology.external_route(broker, Listener::Main));
-    let exposure = if !is_exposed {
-        Exposure::Inside
-    } else if first_broker.is_some_and(|broker| broker.workload.is_on_host_network) {
-        Exposure::HostNetwork
-    } else {
-        match route.map(|route| route.kind) {
-            Some(RouteKind::LoadBalancer | RouteKind::ExternalIp) => Exposure::LoadBalancer,
-            Some(RouteKind::Host | RouteKind::NodePort) | None => Exposure::NodePort,
-        }
+    let mut required = brokers
+        .clone()
+        .filter(|broker| !broker.is_slave() || broker.has_master_election() || topology.is_rendered(broker));
+    let Some(first) = required.next().or(brokers.next()) else { return (Exposure::Inside, None) };
+    let (exposure, load_balancer) = match topology.external_route(first, Listener::Main) {
+        Some(route) if route.kind == RouteKind::LoadBalancer => (Exposure::LoadBalancer, route.service),
+        Some(route) if route.kind == RouteKind::ExternalIp => (Exposure::LoadBalancer, None),
+        _ => (Exposure::NodePort, None),
     };
-    let name = if is_exposed { brokers().find_map(|broker| broker.outside.as_ref()?.name.as_ref()) } else { None };
+    if !required.chain([first]).all(|broker| is_broker_exposed(topology, broker)) {
+        return (Exposure::Inside, load_balancer);
+    }
+    (if first.workload.is_on_host_network { Exposure::HostNetwork } else { exposure }, load_balancer)
+}
+
+/// Infers the `external` values that describe the brokers' exposure.
+fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
+    let (exposure, service) = classify_exposure(topology);
+    let is_exposed = exposure != Exposure::Inside;
+    let mut exposed_brokers = endpoints.iter().filter(|endpoint| is_exposed && endpoint.role == Role::Broker);
+    let name = exposed_brokers.find_map(|broker| broker.outside.as_ref()?.name.as_ref());
     let advertise = match name {
         Some(_) => Advertised::Name,
         None if is_exposed => Advertised::Address,
         None => Advertised::Service,
     };
-    let service = route.filter(|route| route.kind == RouteKind::LoadBalancer).and_then(|route| route.service);
     let is_local = service.is_some_and(|service| topology.is_traffic_policy_local(service, "externalTrafficPolicy"));
     let class =
         service.and_then(|service| topology.service_spec_field(service, "loadBalancerClass")?.scalar_to_string());
@@ -216,7 +218,7 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
         return Tls::Required;
     }
     let has_unknown_mode = |server: &&Server<'_>| match mode(server) {
-        Some(value) => super::server::has_placeholder(&value),
+        Some(value) => has_placeholder(&value),
         None => has_unknown_jvm_options(server),
     };
     if let Some(server) = servers().find(has_unknown_mode) {

@@ -1,9 +1,9 @@
 //! Finds the client-facing ports that NetworkPolicies block for every client, wherever it runs.
 
 use super::policy::{Decision, Peer, Pod, Policies};
-use super::server::Server;
 use super::topology::Topology;
 use crate::analysis::discovery::Program;
+use crate::analysis::discovery::server::Server;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
 

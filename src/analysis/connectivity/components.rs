@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use super::obstacles::{CheckResult, blocked_by, combine_checks, maybe_blocked_by};
 use super::reasons;
 use super::route::AdvertisedHost;
-use super::server::Server;
 use super::topology::{MAX_FAN_OUT, Resolution, Topology};
+use crate::analysis::discovery::server::Server;
 use crate::cluster::{Listener, Role};
+use crate::rocketmq::lists;
 use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
@@ -66,7 +67,7 @@ impl<'a> Topology<'a> {
     /// Returns true if a broker lists fewer addresses than there are name server Pods. A broker must register with
     /// every name server.
     fn omits_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
-        let mut addresses = list.split(';').filter(|address| !address.trim().is_empty());
+        let mut addresses = lists::addresses(list);
         let address_count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
         // The first address identifies the name server workload, whose replicas are then counted.
         let Some(Resolution::Servers(servers)) = addresses.next().map(|first| self.resolve(broker, first)) else {
@@ -87,7 +88,7 @@ impl<'a> Topology<'a> {
             Resolution::Unreachable => true,
             Resolution::Unknown => false,
         };
-        let mut addresses = list.split(';').filter(|address| !address.trim().is_empty()).take(MAX_FAN_OUT).peekable();
+        let mut addresses = lists::addresses(list).take(MAX_FAN_OUT).peekable();
         addresses.peek().is_some() && addresses.all(misses_role)
     }
 

@@ -5,11 +5,12 @@ use std::net::IpAddr;
 
 use super::policy::{DNS_PORT, Decision, Peer, Pod, Policies};
 use super::route::AdvertisedHost;
-use super::server::Server;
 use super::topology::{MAX_FAN_OUT, Resolution, Topology};
 use crate::analysis::discovery::ObjectPath;
+use crate::analysis::discovery::server::Server;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
+use crate::rocketmq::lists;
 use crate::rocketmq::ports;
 
 /// A connection between two components that NetworkPolicies deny, or may deny.
@@ -188,15 +189,14 @@ impl<'a> ServerIndex<'a> {
     pub(super) fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let peers = |key: &str, role| {
             let list = from.setting(key).unwrap_or_default();
-            // A Raft peer is `ID-HOST:PORT`.
-            let addresses = list.split(';').filter_map(|peer| Some(peer.split_once('-')?.1));
+            let addresses = lists::peers(&list).map(|(_, address)| address);
             resolve_links(topology, from, addresses, role)
         };
         match from.role() {
             Role::Broker => {
                 let mut links = self.name_server_links(topology, from);
                 if let Some(list) = from.setting("controllerAddr").filter(|_| from.is_enabled("enableControllerMode")) {
-                    links.extend(resolve_links(topology, from, list.split(';'), Role::Controller));
+                    links.extend(resolve_links(topology, from, lists::addresses(&list), Role::Controller));
                 }
                 if from.is_enabled("enableDLegerCommitLog") {
                     links.extend(peers("dLegerPeers", Role::Broker));
@@ -227,7 +227,7 @@ impl<'a> ServerIndex<'a> {
     /// not a loopback address, assumes the name servers in its namespace.
     fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let list = from.name_server_list().unwrap_or_default();
-        let links = resolve_links(topology, from, list.split(';'), Role::NameServer);
+        let links = resolve_links(topology, from, lists::addresses(&list), Role::NameServer);
         if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
             return links;
         }

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
-use super::server::Server;
 use super::topology::Topology;
+use crate::analysis::discovery::server::Server;
 use crate::cluster::reach::{Endpoint, ExternalEndpoint};
 use crate::cluster::{Listener, Role, naming};
 use crate::rocketmq::ports;

@@ -15,7 +15,6 @@ mod peers;
 mod policy;
 mod reasons;
 mod route;
-mod server;
 #[cfg(test)]
 mod tests;
 mod topology;

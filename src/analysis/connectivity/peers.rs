@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::connections::{RequiredConnection, ServerIndex, decide_connection};
 use super::obstacles::is_routable;
 use super::policy::{Decision, Pod, Policies};
-use super::server::{Server, has_placeholder};
 use super::topology::{MAX_FAN_OUT, Resolution, Topology};
+use crate::analysis::discovery::server::{Server, has_placeholder};
 use crate::cluster::{Listener, Role};
+use crate::rocketmq::lists;
 
 /// Whether a connection works, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -133,7 +134,7 @@ fn address_lists(server: &Server<'_>) -> Vec<(Role, String)> {
 
 /// Returns true if the manifests show where every address of `list` leads.
 fn is_resolved<'a>(topology: &Topology<'a>, from: &Server<'a>, list: &str) -> bool {
-    let addresses = list.split(';').filter(|address| !address.trim().is_empty());
+    let addresses = lists::addresses(list);
     addresses.take(MAX_FAN_OUT).all(|address| !matches!(topology.resolve(from, address), Resolution::Unknown))
 }
 

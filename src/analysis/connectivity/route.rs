@@ -2,9 +2,9 @@
 
 use std::net::IpAddr;
 
-use super::server::{Server, has_placeholder};
 use super::topology::{ClusterDnsName, Topology};
 use crate::analysis::discovery::Service;
+use crate::analysis::discovery::server::{Server, has_placeholder};
 use crate::cluster::{Listener, Role};
 use crate::k8s::load_balancer;
 

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::server::{Server, has_placeholder};
+use crate::analysis::discovery::server::{Server, has_placeholder};
 use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered_by_rmq};
 use crate::cluster::Role;
 use crate::cluster::reach::Position;
+use crate::k8s::dns::ServiceDnsName;
 use crate::yaml::Node;
 
 /// The maximum number of Services, peers or list entries considered per Pod. The limit keeps the running time linear.
@@ -175,30 +176,18 @@ impl<'a> Topology<'a> {
     /// Parses `host` as a cluster DNS name, as seen from `namespace`. Returns `None` for any other host.
     /// A host without an `svc` label counts only if its Service is in the input.
     pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
-        let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
-        // `svc` must follow at least `SERVICE.NAMESPACE`, so skip the first two labels.
-        let svc_position = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
-        let dns_name = |pod: Option<&str>, service: &str, host_namespace: Option<&str>| ClusterDnsName {
-            service: self.service(host_namespace.or(namespace), service),
-            pod: pod.map(str::to_owned),
-            namespace: host_namespace.map(str::to_owned),
+        let resolve = |name: ServiceDnsName<'_>| ClusterDnsName {
+            service: self.service(name.namespace.or(namespace), name.service),
+            pod: name.pod.map(str::to_owned),
+            namespace: name.namespace.map(str::to_owned),
         };
-        let if_service_exists = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
-        if let Some(svc_position) = svc_position {
-            return match labels.get(..svc_position).unwrap_or_default() {
-                [service, host_namespace] => Some(dns_name(None, service, Some(host_namespace))),
-                [pod, service, host_namespace] => Some(dns_name(Some(pod), service, Some(host_namespace))),
-                _ => None,
-            };
+        if let Some(name) = ServiceDnsName::qualified(host) {
+            return Some(resolve(name));
         }
-        match labels.as_slice() {
-            [service] => if_service_exists(dns_name(None, service, None)),
-            // Two labels are either `POD.SERVICE` or `SERVICE.NAMESPACE`.
-            [first, second] => if_service_exists(dns_name(Some(first), second, None))
-                .or_else(|| if_service_exists(dns_name(None, first, Some(second)))),
-            [pod, service, host_namespace] => if_service_exists(dns_name(Some(pod), service, Some(host_namespace))),
-            _ => None,
-        }
+        ServiceDnsName::short_forms(host.trim_end_matches('.'))
+            .into_iter()
+            .map(resolve)
+            .find(|name| name.service.is_some())
     }
 
     /// Resolves `host:port` as the server `from` would.

@@ -1,6 +1,7 @@
 //! Determines which Pods are replicas of one another.
 
 use crate::diagnostic::{Message, msg};
+use crate::rocketmq::lists;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::config::is_true;
@@ -201,7 +202,7 @@ impl Inventory {
     /// If the config file is unknown, reads `dLegerPeers` from the config template.
     fn is_complete_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let files = broker.config_files_or_templates();
-        let peer_count = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
+        let peer_count = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| lists::entries(&peers).count());
         let pod_count = usize::try_from(workload.count()).ok();
         !files.is_empty() && workload.count() > 1 && files.iter().all(|file| peer_count(file) == pod_count)
     }

@@ -5,6 +5,7 @@ use super::start::Program;
 use super::{DiscoveredComponent, Inventory};
 use crate::cluster::{Listener, Role};
 use crate::diagnostic::{Message, msg};
+use crate::rocketmq::lists;
 use crate::rocketmq::{Version, ports};
 
 /// The ports that one Pod listens on, each with its purpose.
@@ -85,7 +86,7 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
     if is_true(setting("enableDLegerCommitLog")) {
         let peers = setting("dLegerPeers")?;
         let self_id = setting("dLegerSelfId")?;
-        let raft = raft_port(&peers, &self_id)?;
+        let raft = lists::peer_port(&peers, Some(&self_id))?;
         listeners.push((Listener::Raft, raft));
     } else {
         let reads_ha_port = version.is_none_or(Version::reads_ha_listen_port);
@@ -100,13 +101,6 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
         listeners.push((Listener::Metrics, parse_port(setting("metricsPromExporterPort"), ports::METRICS)?));
     }
     Some(listeners)
-}
-
-/// Returns the port of the peer `self_id`. `peers` has the form `n0-host:port;n1-host:port`.
-fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
-    let peer = peers.split(';').find(|peer| peer.split('-').next() == Some(self_id.trim()))?;
-    let (_, port) = peer.trim().rsplit_once(':')?;
-    port.parse().ok()
 }
 
 fn proxy_ports(setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::fact::fact;
 use crate::cluster::{Fact, Jvm, Memory, Resources};
 use crate::k8s::Quantity;
+use crate::rocketmq::jvm::java_size;
 use crate::yaml::{FieldPath, Mapping, Node, Value};
 
 impl Memory {
@@ -41,19 +42,4 @@ fn parse_quantities(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, F
         amounts.insert(entry.key.clone(), amount);
     }
     amounts
-}
-
-/// Returns the size in bytes of the last occurrence of a JVM option, such as `-Xmx4g`.
-pub fn java_size(text: &str, option: &str) -> Option<u64> {
-    let (_, value) = text.rsplit_once(option)?;
-    let digits = value.len() - value.trim_start_matches(|c: char| c.is_ascii_digit()).len();
-    let (number, unit) = value.split_at_checked(digits)?;
-    let shift = match unit.bytes().next().map(|unit| unit.to_ascii_lowercase()) {
-        Some(b'k') => 10,
-        Some(b'm') => 20,
-        Some(b'g') => 30,
-        Some(b't') => 40,
-        _ => 0,
-    };
-    number.parse::<u64>().ok()?.checked_mul(1 << shift)
 }

@@ -11,7 +11,6 @@
 //! A [`Finder`] receives documents one at a time and keeps the extracted facts, not the parsed YAML. [`evidence`]
 //! defines when a container counts as a RocketMQ component.
 
-pub(crate) mod agent;
 mod autoscaler;
 mod by_namespace;
 mod config;
@@ -29,13 +28,14 @@ mod labels;
 mod large_group;
 mod layout;
 mod listen;
-mod live;
+pub(crate) mod live;
 mod memory;
-mod model;
+pub(crate) mod model;
 mod network;
 mod operator;
 pub(crate) mod pinned;
 mod scripts;
+pub(crate) mod server;
 pub mod shell;
 mod start;
 mod store;
@@ -45,7 +45,7 @@ mod variables;
 pub mod volume;
 mod workload;
 mod workload_facts;
-mod zones;
+pub(crate) mod zones;
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,7 +63,6 @@ pub(crate) use labels::is_rendered_by_rmq;
 pub use labels::{Expression, Labels, POD_NAME, Selector, includes};
 pub use large_group::LargeGroup;
 pub use listen::ListenPorts;
-pub use memory::java_size;
 pub use network::{DisruptionBudget, Ingress, Service, ServicePort, TargetPort};
 pub use operator::OperatorManaged;
 pub use scripts::Scripts;
@@ -76,9 +75,11 @@ pub use variables::{Variables, launch_strings};
 pub use workload::{MAX_PODS, NodeConstraint, Workload, required_anti_affinity};
 
 pub use crate::cluster::Listener;
+pub(crate) use crate::cluster::agent_command as agent;
 use crate::cluster::{Fact, Role};
 use crate::k8s::documents::Identity;
 pub use crate::rocketmq::Image;
+pub use crate::rocketmq::jvm::java_size;
 use crate::yaml::FieldPath;
 
 /// The position of an object in the input.
@@ -118,7 +119,7 @@ pub struct Inventory {
     node_volumes: pinned::LocalVolumeNodes,
     /// Scheduling constraints and live status of each workload, keyed by its position in the input.
     workload_facts: BTreeMap<ObjectPath, workload_facts::WorkloadFacts>,
-    live: live::LiveObjects,
+    pub(crate) live: live::LiveObjects,
     index: OnceCell<index::InventoryIndex>,
 }
 

@@ -114,16 +114,8 @@ impl StartCommand {
         let script = shell::read(&script_line.text);
         let last = script.commands.len().saturating_sub(1);
         let has_background = script.commands.iter().any(|command| command.end == Terminator::Background);
-        let to_program = |(index, command): (usize, &Command)| {
-            let program = parse_program(&command.words)?;
-            let is_last = index == last && command.end == Terminator::Line;
-            // The command ends with the program's arguments, so the token just before them is the program name.
-            let name_index = command.words.len().checked_sub(program.arguments.len() + 1)?;
-            let name_end = command.places.get(name_index)?.end; // `places` holds the byte range of each word.
-            // `Program::behind` is the byte offset just after the program name, where the arguments begin.
-            Some(Program { is_last, range: command.range.clone(), behind: name_end, ..program.split_arguments() })
-        };
-        let programs = script.commands.iter().enumerate().filter_map(to_program).collect();
+        let commands = script.commands.iter().enumerate();
+        let programs = commands.filter_map(|(index, command)| parse_program(command, index == last)).collect();
         let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle_command(&command.words));
         let script_line = ShellLine { is_plain: script.is_plain, has_background, ..script_line };
         Self { programs, line: Some(script_line), has_command, entrypoint_words: Vec::new(), is_idle }
@@ -152,14 +144,6 @@ impl StartCommand {
 }
 
 impl Program {
-    /// Splits the program's arguments at whitespace, as RocketMQ's start scripts do.
-    fn split_arguments(self) -> Self {
-        if self.call != LaunchMethod::Script {
-            return self;
-        }
-        Self { arguments: self.arguments.iter().flat_map(|argument| split_unquoted(argument)).collect(), ..self }
-    }
-
     /// Returns the value of an option that is written as `-c FILE`, `--configFile FILE` or `--configFile=FILE`.
     pub fn option(&self, names: &[&str]) -> Option<&str> {
         let mut words = self.arguments.iter();
@@ -252,49 +236,51 @@ fn lookup_role(table: &[(&str, Role)], word: &str) -> Option<Role> {
 }
 
 /// Returns the RocketMQ program that one command starts, if any. Skips leading shells, wrappers and assignments.
-fn parse_program(words: &[String]) -> Option<Program> {
-    let is_prefix = |word: &&String| {
-        let is_known =
-            is_shell(word) || WRAPPER_COMMANDS.contains(&basename(word)) || PREFIX_KEYWORDS.contains(&word.as_str());
-        is_known || is_assignment(word) || word.starts_with('-')
-    };
-    let prefix_len = words.iter().take_while(is_prefix).count();
-    let (prefix, rest) = words.split_at_checked(prefix_len)?;
-    let (first, after) = rest.split_first()?;
+fn parse_program(command: &Command, is_last: bool) -> Option<Program> {
+    let words = &command.words;
+    let (prefix, rest) = words.split_at_checked(words.iter().take_while(|word| is_prefix(word)).count())?;
+    let (role, name_index, method) = identify_program(rest)?;
+    let (before, [name, arguments @ ..]) = rest.split_at_checked(name_index)? else { return None };
     let is_wrapped = prefix.iter().any(|word| WRAPPER_COMMANDS.contains(&basename(word)));
-    let is_exec = prefix.iter().any(|word| word == "exec");
-    let build = |role, word: &str, before: &[String], arguments: &[String], call| Program {
+    let call = if is_wrapped { LaunchMethod::Wrapped } else { method };
+    Some(Program {
         role,
-        word: word.to_owned(),
+        word: if before.is_empty() { basename(name) } else { name }.to_owned(),
         before: before.to_vec(),
-        arguments: arguments.to_vec(),
-        call: if is_wrapped { LaunchMethod::Wrapped } else { call },
-        is_exec,
-        is_last: false, // The caller fills in this field and the next two: the position in the script.
-        range: 0..0,
-        behind: 0,
+        arguments: match call {
+            LaunchMethod::Script => arguments.iter().flat_map(|argument| split_unquoted(argument)).collect(),
+            LaunchMethod::Java | LaunchMethod::Wrapped => arguments.to_vec(),
+        },
+        call,
+        is_exec: prefix.iter().any(|word| word == "exec"),
+        is_last: is_last && command.end == Terminator::Line,
+        range: command.range.clone(),
+        behind: command.places.get(prefix.len() + name_index).map_or(0, |range| range.end),
         has_assignments: prefix.iter().any(|word| is_assignment(word)),
+    })
+}
+
+fn is_prefix(word: &str) -> bool {
+    let is_known = is_shell(word) || WRAPPER_COMMANDS.contains(&basename(word)) || PREFIX_KEYWORDS.contains(&word);
+    is_known || is_assignment(word) || word.starts_with('-')
+}
+
+/// Returns the role that a command starts, the index of the word that names it, and the launch method.
+fn identify_program(words: &[String]) -> Option<(Role, usize, LaunchMethod)> {
+    let first = words.first()?;
+    let method = match basename(first) {
+        script if let Some(role) = lookup_role(&START_SCRIPTS, script) => return Some((role, 0, LaunchMethod::Script)),
+        name if name == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA") => LaunchMethod::Java,
+        // These scripts take a main class, as `java` does.
+        "runserver.sh" | "runbroker.sh" => LaunchMethod::Script,
+        _ => return None,
     };
-    if let Some(role) = lookup_role(&START_SCRIPTS, basename(first)) {
-        return Some(build(role, basename(first), &[], after, LaunchMethod::Script));
-    }
-    let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
-    // RocketMQ's `runserver.sh` and `runbroker.sh` take a main class, as `java` does.
-    let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
-    let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
-    if !is_java && !is_runner {
-        return None;
-    }
-    let main_index = 1 + after.iter().position(|word| role_of_main_class_or_jar(word).is_some())?;
-    let (java_and_options, from_main_class) = rest.split_at_checked(main_index)?;
-    let (main_class, arguments) = from_main_class.split_first()?;
-    let role = role_of_main_class_or_jar(main_class)?;
-    Some(build(role, main_class, java_and_options, arguments, call))
+    words.iter().enumerate().skip(1).find_map(|(index, word)| Some((role_of_main_class_or_jar(word)?, index, method)))
 }
 
 /// Returns the RocketMQ program of a container that runs only this command, without a shell script.
 fn parse_sole_command(words: &[String]) -> Option<Program> {
-    parse_program(words).map(|program| Program { is_last: true, ..program.split_arguments() })
+    parse_program(&Command { words: words.to_vec(), places: Vec::new(), range: 0..0, end: Terminator::Line }, true)
 }
 
 /// Returns the role of a main class or a jar.

@@ -109,6 +109,23 @@ fn is_pod_name(entry: &Node) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::k8s::view::escape_dollars;
+
+    #[test]
+    fn escaped_text_survives_variable_expansion() {
+        // Each text is escaped, then expanded as the kubelet does with `A=1`. Only variable references may change.
+        for (text, expected) in [
+            ("-Dpassword=a$$b", "-Dpassword=a$$b"),
+            ("a$$$b$$", "a$$$b$$"),
+            ("a$b$", "a$b$"),
+            ("$(A)$$", "1$$"),
+            ("$$(A)", "$(A)"),
+        ] {
+            let mut variables = Variables::default();
+            variables.preset("A", "1");
+            assert_eq!(variables.expanded(&escape_dollars(text)), expected, "{text}");
+        }
+    }
 
     #[test]
     fn references_expand_as_in_the_kubelet_and_in_a_shell() {

@@ -1,5 +1,6 @@
 //! Additional facts about a workload that affect the outcome of a failure.
 
+use super::live::ready_replicas;
 use super::pinned::{self, HOSTNAME_LABEL};
 use super::zones::ZoneConstraints;
 use super::{Inventory, Selector, Workload, agent, is_rendered_by_rmq};
@@ -60,17 +61,6 @@ fn is_coordinator(container: Container<'_>) -> bool {
     }
 }
 
-/// Returns the ready Pod count of a live workload. The API server omits `readyReplicas` when it is 0. A `status`
-/// without `observedGeneration` comes from a manifest generator, not from a live object.
-fn ready_replicas(status: &Node) -> Option<u32> {
-    let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
-    let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
-    // A DaemonSet reports `numberReady` instead, so a missing `readyReplicas` does not mean 0.
-    let is_daemon_set = status.get("numberReady").is_some();
-    let default = if is_observed && !is_daemon_set { Some(0) } else { None };
-    number("readyReplicas").or(default)
-}
-
 impl Inventory {
     /// Returns the node names that required node affinity allows; empty unless it lists nodes by name.
     pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
@@ -109,7 +99,7 @@ impl Inventory {
     }
 
     /// Returns the number of ready Pods from the workload's live `status`; `None` if the input has no such status.
-    pub(super) fn ready_replicas(&self, workload: &Workload) -> Option<u32> {
+    pub(crate) fn ready_replicas(&self, workload: &Workload) -> Option<u32> {
         self.workload_facts.get(&workload.place)?.ready_replicas
     }
 }

@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use super::labels::POD_NAME;
 use super::workload::anti_affinity_selector;
 use super::{Inventory, NodeConstraint, Selector, Workload, pinned, required_anti_affinity};
-use crate::analysis::survival::{ZoneRule, ZoneSpread};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL, counts_no_pods, is_required_zone_spread};
 use crate::k8s::view::PodSpec;
 use crate::yaml::Node;
@@ -82,13 +81,13 @@ impl SpreadConstraint {
 
 /// Resolves the zone rules of workloads. Workloads with the same constraint get the same [`ZoneSpread`].
 #[derive(Default)]
-pub(super) struct ZoneRuleResolver {
+pub(crate) struct ZoneRuleResolver {
     spreads: BTreeMap<String, ZoneSpread>,
 }
 
 impl ZoneRuleResolver {
     /// Returns the rule for the Pods of a workload, or `None` if they can run in any zone together.
-    pub(super) fn resolve(&mut self, inventory: &Inventory, workload: &Workload) -> Option<ZoneRule> {
+    pub(crate) fn resolve(&mut self, inventory: &Inventory, workload: &Workload) -> Option<ZoneRule> {
         let ZoneConstraints { allowed, spreads } = inventory.zone_constraints(workload)?;
         // A constraint spreads only the Pods that it selects.
         let constraint = spreads.iter().find(|constraint| constraint.selector.matches(&workload.labels));
@@ -122,4 +121,26 @@ impl ZoneRuleResolver {
             ZoneSpread { id, pods: selected_pods.max(workload.count()), max_skew: *max_skew, min_domains: *min_domains }
         })
     }
+}
+
+/// The required scheduling rules that determine the zone of a Pod.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ZoneRule {
+    /// The zones that the node selector or node affinity allows; empty if it allows all.
+    pub(crate) allowed: Vec<String>,
+    /// True if the Pod may run only on certain nodes, which may not exist in every zone.
+    pub(crate) has_node_constraint: bool,
+    pub(crate) spread: Option<ZoneSpread>,
+}
+
+/// A required topology spread constraint or Pod anti-affinity across zones.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ZoneSpread {
+    /// Identifies the constraint. Pods with the same ID count each other.
+    pub(crate) id: usize,
+    /// The number of Pods that the constraint counts.
+    pub(crate) pods: u32,
+    pub(crate) max_skew: u32,
+    /// `minDomains`. Anti-affinity is `u32::MAX`, which allows one Pod per zone for any number of zones.
+    pub(crate) min_domains: u32,
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use super::kind::{config_role, may_hold_passwords};
 use super::server::Server;
 use super::settings::ServerConfig;
 use crate::analysis::discovery::{ConfigMap, ConfigText, Inventory, ObjectPath, Service, ServicePort, Workload};
+use crate::analysis::load::kind::{config_role, may_hold_passwords};
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, Sources};

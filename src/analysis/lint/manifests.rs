@@ -1,11 +1,11 @@
 //! Runs the checks of manifests and config files.
 
 use super::context::LintContext;
+use super::rules::MANIFEST_CHECKS;
 use super::server::Server;
 use super::settings::{Completeness, ServerConfig};
 use super::shared::harmful_setting::HarmfulSetting;
 use super::shared::{SERVER_ROLES, per_pod_configs};
-use super::tables::MANIFEST_CHECKS;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{Service, ServicePort, Variable, Workload};
 use crate::cluster::{ConfigEntry, Role};
@@ -49,10 +49,8 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
     let config_files = || servers(SERVER_ROLES).map(|server| &server.config).chain(context.unreferenced_configs());
     let per_pod: Vec<ServerConfig> =
         servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
-    // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
-    for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
-    {
-        match batch[0] {
+    for check in MANIFEST_CHECKS.iter().copied().flatten() {
+        match *check {
             Check::Server(roles, check) => findings.extend(servers(roles).filter_map(|server| check(context, server))),
             Check::Variable(roles, check) => {
                 for server in servers(roles) {
@@ -79,14 +77,9 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
                     findings.extend(file.entries.iter().filter_map(|entry| check(file, entry)));
                 }
             }
-            Check::Setting(_) => {
+            Check::Setting(setting) => {
                 for file in config_files() {
-                    for entry in file.entries.iter() {
-                        findings.extend(batch.iter().filter_map(|check| match check {
-                            Check::Setting(setting) => setting.check(file, entry),
-                            _ => None,
-                        }));
-                    }
+                    findings.extend(file.entries.iter().filter_map(|entry| setting.check(file, entry)));
                 }
             }
             Check::Workload(check) => {

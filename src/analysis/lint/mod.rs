@@ -4,28 +4,28 @@
 //! unknown, and report each root cause only once.
 //!
 //! - `rules` has one directory for each rule, and `shared` has the code that several rules use.
-//! - `model` and `manifests` run the two kinds of checks, from the lists in `tables`.
+//! - `model` and `manifests` run the two kinds of checks, from the lists in `rules`.
 //! - `context`, `server` and `settings` are the input of manifest checks.
 //! - `causes` and `ignore` remove findings.
-//! - `kind` and `relevance` classify input files.
+//! - `files` and `values` combine the checks for each kind of input.
 
 mod causes;
+pub(crate) mod charts;
 pub(crate) mod code_sets;
 mod context;
+pub(crate) mod files;
 mod ignore;
-mod kind;
 mod lookup;
 mod manifests;
 mod model;
-mod relevance;
+mod policies;
+mod port_claims;
+mod port_clashes;
 pub(crate) mod rules;
-mod run_order;
-#[cfg(false)]
-mod rustfmt_modules;
 mod server;
 mod settings;
 mod shared;
-mod tables;
+pub(crate) mod values;
 
 use crate::analysis::discovery::{Config, ConfigText, Inventory};
 use crate::cluster::Role;
@@ -33,31 +33,30 @@ use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::yaml::Node;
 
+pub use super::load::kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
+pub(crate) use super::load::relevance::has_rmq_specific_key;
+pub use super::load::relevance::is_relevant;
+#[cfg(feature = "cli")]
+pub(crate) use super::load::relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub use causes::root_causes;
-pub(crate) use causes::{is_about_address, root_cause_filter};
+pub(crate) use causes::{RootCauseFilter, is_about_address};
 pub(crate) use code_sets::MESSAGE_LOSS_CODES;
 use context::LintContext;
 pub use ignore::apply_ignores;
 #[cfg(feature = "cli")]
 pub(crate) use ignore::unknown_code_warning;
 pub(crate) use ignore::without_ignored_warnings;
-pub(crate) use kind::is_config_map_without_kind;
-pub use kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
 #[cfg(feature = "cli")]
 pub(crate) use lookup::{find_code, nearest_rule_name};
 pub use model::{ModelCheck, ModelRule, check_cluster, check_model};
-pub(crate) use relevance::has_rmq_specific_key;
-pub use relevance::is_relevant;
-#[cfg(feature = "cli")]
-pub(crate) use relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub use rules::acl_file_unreadable::check_acl_file;
 pub(crate) use rules::broker_value_type::describe_expected_value;
 pub use rules::object_twice::duplicate_workload_finding;
 pub use rules::removed_api::check_missing_api_version;
 pub(crate) use rules::unknown_broker_key::describe_key_absence;
+pub use rules::{CODES, MODEL_RULES};
 use settings::Completeness;
 pub(crate) use shared::config_keys::redacted_key;
-pub use tables::{CODES, MODEL_RULES};
 
 /// The result of the manifest checks.
 #[derive(Clone, Debug)]

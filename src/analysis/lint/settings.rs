@@ -8,6 +8,7 @@ use crate::analysis::discovery::{
     Config, ConfigEntries, ConfigLocator, ConfigText, Container, DiscoveredComponent, ELECTION_KEYS, Inventory,
     Scripts, config_entries, file_entries,
 };
+use crate::analysis::load::kind::config_file_kind;
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::rocketmq::keys::{self, ConfigFile};
@@ -155,15 +156,6 @@ fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<JsonSyntaxE
     let error = file.json_error()?;
     let location = ConfigLocator::new(sources, file).line(error.line);
     Some(JsonSyntaxError { location, is_truncated: error.is_truncated })
-}
-
-pub(super) fn config_file_kind(role: Role) -> ConfigFile {
-    match role {
-        Role::Proxy => ConfigFile::Proxy,
-        Role::Controller => ConfigFile::Controller,
-        Role::NameServer => ConfigFile::NameServer,
-        _ => ConfigFile::Broker,
-    }
 }
 
 /// Returns true if `text` contains a variable or a template placeholder.

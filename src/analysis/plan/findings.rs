@@ -95,14 +95,13 @@ impl FindingCollector {
                 object_by_offset.insert(*offset, index);
             }
         }
-        let mut is_root_cause =
-            lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
+        let mut filter = lint::RootCauseFilter::new(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
         for (code, location, finding) in &self.reported {
-            if !is_root_cause(*code, *location) {
+            let Some(finding) = finding else { continue };
+            if !filter.accepts(*code, *location, Some(&finding.message)) {
                 continue;
             }
-            let Some(finding) = finding else { continue };
             let enclosing_object =
                 location.and_then(|at| object_by_offset.range(..=(at.source, at.span.range().start)).next_back());
             let object = enclosing_object.map(|(_, index)| *index);

@@ -5,8 +5,9 @@ use super::comparison::Comparison;
 use super::side::{Side, label};
 use super::transition::Transition;
 use super::{Effect, Severity};
-use crate::analysis::discovery::{DiscoveredComponent, Service, ServicePort, Workload};
-use crate::cluster::{Listener, Role};
+use crate::analysis::discovery::server::Server;
+use crate::analysis::discovery::{Service, ServicePort, Workload};
+use crate::cluster::Role;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 
@@ -19,8 +20,6 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
         let Some(workload) = comparison.old.inventory.workload(component) else { continue };
         let Some(new_workload) = comparison.new_version_of(workload) else { continue };
         let Some(new_component) = comparison.new.component(new_workload, component.role) else { continue };
-        let old = Server { side: comparison.old, workload, component };
-        let new = Server { side: comparison.new, workload: new_workload, component: new_component };
         let is_rejected = transition.rejected_workloads.contains(&new_workload.place.document);
         for service in comparison.old.inventory.services_of(workload) {
             let ordinal = service.ordinal(workload).unwrap_or(0);
@@ -28,7 +27,9 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
             if is_pod_removed {
                 continue;
             }
-            let route = ServiceRoute { service, old, new, ordinal, is_rejected };
+            let old = Server::new(&comparison.old.inventory, component, workload, ordinal);
+            let new = Server::new(&comparison.new.inventory, new_component, new_workload, ordinal);
+            let route = ServiceRoute { comparison, service, old, new, is_rejected };
             if let Some(effect) = route.find_breakage() {
                 transition.broken_services.insert(service.place.document);
                 collector.add(Rank::Direct, &label("Service", &service.identity.name), effect);
@@ -38,36 +39,12 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
     report_lost_addresses(comparison, transition, collector);
 }
 
-/// A RocketMQ server, as either the old or the new manifests define it.
-#[derive(Clone, Copy)]
-struct Server<'a> {
-    side: &'a Side<'a>,
-    workload: &'a Workload,
-    component: &'a DiscoveredComponent,
-}
-
-impl Server<'_> {
-    /// Returns the container port that a Service port targets in the server's Pods.
-    fn target_port(&self, port: &ServicePort) -> Option<u16> {
-        self.component.container.as_ref()?.target_port(port)
-    }
-
-    /// Returns whether the Pod with this ordinal accepts clients on the target of `port`; `None` if the server's config
-    /// is unknown.
-    fn listens_on(&self, ordinal: u32, port: &ServicePort) -> Option<bool> {
-        let listeners = self.side.inventory.listen_ports(self.component, ordinal)?;
-        let target = self.target_port(port);
-        Some(listeners.iter().any(|(listener, number)| *listener != Listener::Metrics && Some(*number) == target))
-    }
-}
-
 /// A Service of the old manifests and one server that it selects, before and after the change.
 struct ServiceRoute<'a> {
     service: &'a Service,
     old: Server<'a>,
     new: Server<'a>,
-    /// The ordinal of the server's Pod.
-    ordinal: u32,
+    comparison: &'a Comparison<'a>,
     /// True if the API server rejects the new workload, so its Pods keep their old template.
     is_rejected: bool,
 }
@@ -79,8 +56,9 @@ impl ServiceRoute<'_> {
         let is_advertised = self.old.component.role == Role::Broker
             && service.is_external()
             && service.ports.iter().any(|port| self.serves_clients(port));
-        let new_object = self.new.side.find_matching_object(&service.identity);
-        let Some(new_service) = new_object.and_then(|object| self.new.side.inventory.service_at(&object.place)) else {
+        let new_object = self.comparison.new.find_matching_object(&service.identity);
+        let Some(new_service) = new_object.and_then(|object| self.comparison.new.inventory.service_at(&object.place))
+        else {
             let message = msg!(
                 "Clients cannot reach the brokers if these Services are pruned: the brokers advertise them until they \
                  restart"
@@ -106,7 +84,8 @@ impl ServiceRoute<'_> {
             || matches!(self.old.component.role, Role::NameServer | Role::Proxy)
             || self.is_service_in_config();
         let selects = |workload| {
-            new_service.selects(workload) && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
+            new_service.selects(workload)
+                && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.old.ordinal)
         };
         let [selects_old_pods, selects_new_pods] = [self.old.workload, self.new.workload].map(selects);
         let effect = if self.is_rejected {
@@ -138,12 +117,12 @@ impl ServiceRoute<'_> {
 
     /// Returns true if the old RocketMQ workloads or config files refer to the Service's host name.
     fn is_service_in_config(&self) -> bool {
-        self.old.side.references().is_configured_host(&self.service.identity.name)
+        self.comparison.old.references().is_configured_host(&self.service.identity.name)
     }
 
     /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
     fn serves_clients(&self, port: &ServicePort) -> bool {
-        self.old.listens_on(self.ordinal, port).unwrap_or_else(|| !is_metrics_port(port))
+        self.old.accepts_clients(port).unwrap_or_else(|| !is_metrics_port(port))
     }
 
     /// Returns the effect if clients can no longer reach the server through `port`, a port of the old Service.
@@ -163,7 +142,7 @@ impl ServiceRoute<'_> {
             let is_used_broker_port = is_broker && (self.service.is_external() || self.is_service_in_config());
             return is_used_broker_port.then(fails_until_restart);
         };
-        let misses_new_server = self.new.listens_on(self.ordinal, new_port) == Some(false);
+        let misses_new_server = self.new.accepts_clients(new_port) == Some(false);
         let loses_target = self.old.target_port(port).is_some() && self.new.target_port(new_port).is_none();
         if misses_new_server || loses_target {
             return Some(Effect::new(
@@ -176,7 +155,7 @@ impl ServiceRoute<'_> {
         let loses_external_address =
             is_broker && self.service.is_external() && (is_node_port_changed || !new_service.is_external());
         let is_retargeted = self.old.target_port(new_port) != self.old.target_port(port);
-        let misses_old_server = is_retargeted && self.old.listens_on(self.ordinal, new_port) == Some(false);
+        let misses_old_server = is_retargeted && self.old.accepts_clients(new_port) == Some(false);
         (loses_external_address || misses_old_server).then(fails_until_restart)
     }
 }

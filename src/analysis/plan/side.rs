@@ -163,7 +163,7 @@ impl<'a> Side<'a> {
         let is_live = is_live(&value);
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
-        self.status.record_object(&identity, &value);
+        self.status.record_object(&identity, tree, &value);
         if !is_compared(&identity, &value, desired) {
             return None;
         }

@@ -7,9 +7,10 @@ use serde_json::Value;
 use super::json::{Lookup, parse_labels, to_u32};
 use super::quota::pod_amount;
 use super::side::label;
+use crate::analysis::discovery::live::{self, NodeStatus};
 use crate::analysis::discovery::{Labels, Workload};
 use crate::k8s::documents::Identity;
-use crate::k8s::topology::ZONE_LABEL;
+use crate::yaml::Node;
 
 /// The resources whose requests are compared with the capacity of nodes.
 pub(super) const RESOURCES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
@@ -19,22 +20,15 @@ pub(super) struct LiveNode {
     pub(super) labels: Labels,
     pub(super) taints: Vec<Value>,
     pub(super) allocatable: Value,
-    pub(super) is_cordoned: bool,
-    pub(super) is_ready: bool,
+    pub(super) status: NodeStatus,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct LivePod {
+pub(super) struct ScheduledPod {
     pub(super) node: Option<String>,
     is_ready: bool,
     /// The amounts of [`RESOURCES`], in thousandths.
     pub(super) requests: [u64; 3],
-}
-
-/// Returns false if the `Ready` condition of a Pod or Node says so.
-fn is_ready(object: &Value) -> bool {
-    let condition = object.items("status.conditions").iter().find(|condition| condition.at("type") == "Ready");
-    condition.is_none_or(|condition| condition.at("status") == "True" || condition.at("status") == true)
 }
 
 /// The state of a running cluster.
@@ -45,16 +39,14 @@ pub(super) struct Status {
     /// The workloads with an unfinished rollout: `currentRevision` differs from `updateRevision`.
     outdated: BTreeSet<Identity>,
     /// The Pods, by namespace and name.
-    pods: BTreeMap<(Option<String>, String), LivePod>,
+    pods: BTreeMap<(Option<String>, String), ScheduledPod>,
     pub(super) nodes: BTreeMap<String, LiveNode>,
-    /// The requests of all Pods on each node, as in [`LivePod::requests`].
+    /// The requests of all Pods on each node, as in [`ScheduledPod::requests`].
     pub(super) requested: BTreeMap<String, [u64; 3]>,
     /// The ResourceQuotas and LimitRanges.
     pub(super) quotas: BTreeMap<Identity, Value>,
     /// The ServiceAccounts and PriorityClasses, as `KIND NAME`.
     pub(super) referable: BTreeSet<String>,
-    /// The zone of each node that has a zone label.
-    pub(super) zone_by_node: BTreeMap<String, String>,
     /// For each zone, whether one of its nodes accepts new Pods.
     is_zone_schedulable: BTreeMap<String, bool>,
     has_node_without_zone: bool,
@@ -64,10 +56,10 @@ pub(super) struct Status {
 
 impl Status {
     /// Records the live state of an object.
-    pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
+    pub(super) fn record_object(&mut self, identity: &Identity, tree: &Node, object: &Value) {
         match identity.kind.as_str() {
-            "Node" => self.record_node(&identity.name, object),
-            "Pod" => self.record_pod(identity, object),
+            "Node" => self.record_node(NodeStatus::new(identity, tree), object),
+            "Pod" => self.record_pod(live::LivePod::new(identity, tree), object),
             "ResourceQuota" | "LimitRange" => {
                 self.quotas.insert(identity.clone(), object.clone());
             }
@@ -79,9 +71,7 @@ impl Status {
                 self.node_ports.extend(ports.map(|port| (port, identity.clone())));
             }
             "StatefulSet" | "Deployment" => {
-                // The API server omits `readyReplicas` when it is 0.
-                let has_pods = to_u32(object.at("status.replicas")).is_some_and(|pods| pods > 0);
-                let ready = to_u32(object.at("status.readyReplicas")).or(has_pods.then_some(0));
+                let ready = tree.get("status").and_then(live::ready_replicas);
                 self.ready.extend(ready.map(|ready| (identity.clone(), ready)));
                 if object.at("status.currentRevision") != object.at("status.updateRevision") {
                     self.outdated.insert(identity.clone());
@@ -91,52 +81,42 @@ impl Status {
         }
     }
 
-    fn record_node(&mut self, name: &str, node: &Value) {
-        self.record_zone(name, node);
+    fn record_node(&mut self, status: NodeStatus, node: &Value) {
+        let name = status.name.clone();
+        match &status.zone {
+            Some(zone) => *self.is_zone_schedulable.entry(zone.clone()).or_default() |= !status.is_cordoned,
+            None => self.has_node_without_zone = true,
+        }
         let mut labels = parse_labels(node.at("metadata.labels"));
-        labels.entry("kubernetes.io/hostname".to_owned()).or_insert_with(|| name.to_owned());
+        labels.entry("kubernetes.io/hostname".to_owned()).or_insert_with(|| name.clone());
         // `matchFields` selects by this key.
-        labels.insert("metadata.name".to_owned(), name.to_owned());
+        labels.insert("metadata.name".to_owned(), name.clone());
         let node = LiveNode {
             labels,
             taints: node.items("spec.taints").to_vec(),
             allocatable: node.at("status.allocatable").clone(),
-            is_cordoned: node.at("spec.unschedulable") == true,
-            is_ready: is_ready(node),
+            status,
         };
-        self.nodes.insert(name.to_owned(), node);
+        self.nodes.insert(name, node);
     }
 
-    fn record_pod(&mut self, identity: &Identity, pod: &Value) {
-        let phase = pod.text("status.phase").unwrap_or("Running");
-        let node = pod.text("spec.nodeName").map(str::to_owned);
+    fn record_pod(&mut self, live: live::LivePod, pod: &Value) {
+        let (node, is_ready) = (live.node, live.is_ready != Some(false));
         let requests = RESOURCES.map(|resource| pod_amount(pod.pod_spec(), "requests", resource));
-        if let Some(node) = node.clone().filter(|_| !matches!(phase, "Succeeded" | "Failed")) {
+        if let Some(node) = node.clone().filter(|_| !matches!(pod.text("status.phase"), Some("Succeeded" | "Failed"))) {
             for (total, amount) in self.requested.entry(node).or_default().iter_mut().zip(requests) {
                 *total = total.saturating_add(amount);
             }
         }
-        let is_ready = phase == "Running" && is_ready(pod) && pod.at("metadata.deletionTimestamp").is_null();
-        self.pods.insert((identity.namespace.clone(), identity.name.clone()), LivePod { node, is_ready, requests });
+        self.pods.insert((live.namespace, live.name), ScheduledPod { node, is_ready, requests });
     }
 
-    pub(super) fn pod(&self, workload: &Workload, ordinal: u32) -> Option<&LivePod> {
+    pub(super) fn pod(&self, workload: &Workload, ordinal: u32) -> Option<&ScheduledPod> {
         self.pods.get(&(workload.identity.namespace.clone(), workload.pod_name(ordinal)))
     }
 
-    /// Records the zone of the Node `name`, and whether that zone has a schedulable node.
-    fn record_zone(&mut self, name: &str, node: &Value) {
-        let Some(zone) = node.at("metadata.labels").field(ZONE_LABEL).as_str() else {
-            self.has_node_without_zone = true;
-            return;
-        };
-        self.zone_by_node.insert(name.to_owned(), zone.to_owned());
-        let is_node_schedulable = node.at("spec.unschedulable") != true;
-        *self.is_zone_schedulable.entry(zone.to_owned()).or_default() |= is_node_schedulable;
-    }
-
     pub(super) fn has_nodes(&self) -> bool {
-        self.has_node_without_zone || !self.zone_by_node.is_empty()
+        !self.nodes.is_empty()
     }
 
     /// Returns true if the input has Nodes, and each of them has a zone label.
@@ -155,7 +135,7 @@ impl Status {
 
     pub(super) fn zone_of_pod(&self, namespace: Option<&str>, pod: &str) -> Option<&str> {
         let node = self.pods.get(&(namespace.map(str::to_owned), pod.to_owned()))?.node.as_ref()?;
-        self.zone_by_node.get(node).map(String::as_str)
+        self.nodes.get(node)?.status.zone.as_deref()
     }
 
     /// Returns the ordinals of a workload's unready Pods, and how many more its status counts without naming them.
@@ -165,7 +145,7 @@ impl Status {
         for ordinal in 0..workload.pods() {
             let Some(pod) = self.pod(workload, ordinal) else { continue };
             let node = pod.node.as_ref().and_then(|name| self.nodes.get(name));
-            if !pod.is_ready || node.is_some_and(|node| !node.is_ready) {
+            if !pod.is_ready || node.is_some_and(|node| !node.status.is_ready) {
                 ordinals.insert(ordinal);
                 unnamed = unnamed.saturating_sub(u32::from(!pod.is_ready));
             }

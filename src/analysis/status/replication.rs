@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::snapshot::Broker;
 use super::topology::{Group, Topology};
 use crate::collect::CollectOrdered;
+use crate::rocketmq::lists;
 
 /// The broker statistic that holds the end offset of the commit log, in bytes.
 const OFFSET_KEY: &str = "commitLogMaxOffset";
@@ -156,7 +157,7 @@ fn bytes_ahead(master: &Broker, replica: &Broker) -> Option<u64> {
 /// Returns the size of the master's Raft group, or 0 if it does not use DLedger.
 fn dledger_peer_count(master: &Broker) -> usize {
     let peers = master.setting("dLegerPeers").filter(|_| master.is_enabled("enableDLegerCommitLog"));
-    peers.map_or(0, |peers| peers.split(';').filter(|peer| !peer.trim().is_empty()).count())
+    peers.map_or(0, |peers| lists::addresses(peers).count())
 }
 
 fn setting_as_usize(broker: &Broker, key: &str) -> Option<usize> {

@@ -9,6 +9,7 @@ mod durability;
 mod evaluation;
 mod example_zones;
 mod group;
+mod manifests;
 mod pause;
 mod scenario;
 mod setup;
@@ -24,8 +25,10 @@ pub(crate) use durability::LossCause;
 pub(crate) use pause::{has_slow_timers, is_measured};
 pub(crate) use scenario::Impact;
 pub use setup::Setup;
-pub(crate) use status::{NodeStatus, Status, UnreadyPodCount, ZoneRule, ZoneSpread};
+pub(crate) use status::{Status, UnreadyPodCount};
 
+use crate::analysis::discovery::live::NodeStatus;
+use crate::analysis::discovery::zones::{ZoneRule, ZoneSpread};
 use crate::cluster::model::{Known, Model, ModelSource, PodGroup};
 use crate::macros::string_enum;
 

@@ -9,6 +9,7 @@ use crate::cluster::{
     Advertised, Cluster, ClusterNode, Controllers, External, ExternalAddress, Fact, Member, Metrics, Release, Role,
     naming,
 };
+use crate::k8s::dns;
 use crate::rocketmq::ports;
 use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
 
@@ -157,8 +158,9 @@ fn shared_name_servers(cluster: &Cluster) -> Vec<Endpoint> {
         else {
             continue;
         };
-        let is_cluster_name =
-            !host.contains('.') || host.split('.').any(|label| label == "svc" || label.ends_with("-headless"));
+        let is_cluster_name = !host.contains('.')
+            || dns::is_cluster_name(&host)
+            || host.split('.').any(|label| label.ends_with("-headless"));
         let external = ExternalAddress { at: host.clone(), address: host.clone(), is_node: false };
         let outside = (!is_cluster_name).then(|| ExternalEndpoint::from_address(external, port));
         endpoints.push(Endpoint {

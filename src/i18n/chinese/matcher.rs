@@ -12,17 +12,7 @@ const MAX_DEPTH: usize = 4;
 ///
 /// Prefer [`super::translate`] if you have the message with its template.
 pub fn translate_formatted(english: &str) -> Option<String> {
-    // The post-render report joins the notes about a config file as "line 1: …, line 2: …". Translate each note
-    // separately, and if that fails, the text as a whole.
-    let translate_text = |text: &str| translate_by_matching(&TRANSLATION_TABLES, text, MAX_DEPTH);
-    let notes = english.split(", line ").enumerate().map(|(index, note)| {
-        // Splitting removed the word "line" from every note but the first.
-        if index == 0 { translate_text(note) } else { translate_text(&format!("line {note}")) }
-    });
-    match notes.collect::<Option<Vec<_>>>() {
-        Some(translated_notes) => Some(translated_notes.join("，")),
-        None => translate_text(english),
-    }
+    translate_by_matching(&TRANSLATION_TABLES, english, MAX_DEPTH)
 }
 
 /// Translates the text that clap generates in one line of help or of a usage error.

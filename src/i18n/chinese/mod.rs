@@ -19,7 +19,7 @@ mod matcher;
 use std::sync::LazyLock;
 
 use crate::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg, template};
 #[cfg(feature = "cli")]
 pub(crate) use matcher::translate_clap;
 pub use matcher::translate_formatted;
@@ -123,29 +123,13 @@ fn fill_placeholders(
     translate_arg: impl Fn(&str) -> Option<String>,
 ) -> String {
     let mut text = CjkSpacingBuffer::default();
-    let mut rest = chinese;
-    let mut next_index = 0;
-    while let Some((before, after)) = rest.split_once('{') {
-        text.push(before);
-        let placeholder = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
-        let Some((number, remainder)) = placeholder else {
-            // This brace is literal text, not a placeholder.
-            text.push("{");
-            rest = after;
-            continue;
-        };
-        // `{1}` names its argument; `{}` takes the next one.
-        let index = number.parse().unwrap_or(next_index);
-        if number.is_empty() {
-            next_index += 1;
-        }
-        let arg = args.get(index).map_or("", AsRef::as_ref);
+    template::walk(chinese, &mut |literal, index| {
+        text.push(literal);
+        let Some(arg) = index.and_then(|index| args.get(index)).map(AsRef::as_ref) else { return };
         // Text between backticks is user input.
         let translated = if text.is_inside_backticks() { None } else { translate_arg(arg) };
         text.push(translated.as_deref().unwrap_or(arg));
-        rest = remainder;
-    }
-    text.push(rest);
+    });
     text.0
 }
 

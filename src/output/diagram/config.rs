@@ -4,6 +4,7 @@ use super::labels;
 use super::model::{BrokerGroups, Diagram, Pod, PodFinding, Port, Row};
 use crate::cluster::Role;
 use crate::diagnostic::Diagnostics;
+use crate::rocketmq::lists;
 use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 
@@ -23,10 +24,10 @@ impl Diagram {
         }
         let value = |key: &str| entries.iter().rfind(|entry| entry.key == key).map(|entry| entry.value.trim());
         let row = |(key, role, title)| {
-            let addresses = value(key)?.split_terminator(';');
+            let addresses = lists::addresses(value(key)?);
             let pod = |address: &str| Pod {
                 findings: findings_on_key(&entries, findings, Some(key)),
-                ..Pod::new(address.trim().to_owned(), 1)
+                ..Pod::new(address.to_owned(), 1)
             };
             Some(Row { role, title, pods: addresses.map(pod).collect() })
         };

@@ -4,6 +4,7 @@ use super::{EVERY_NODE, Phase, Step, after, before, step};
 use crate::cluster::reach::{Access, Position};
 use crate::cluster::{Advertised, Cluster, Role};
 use crate::i18n::{Language, Localized};
+use crate::rocketmq::lists;
 use crate::values::Mode;
 
 /// The commands that render and apply the manifests, matching how the user invoked `rmq`.
@@ -76,7 +77,7 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
         Mode::Standalone => Localized("{} broker(s) without replication", "{} 个 Broker（无副本）"),
     };
     let brokers = description.format(language, &[&broker_count, &cluster.groups.len().to_string()]);
-    let servers = cluster.name_servers.address_list.split(';').count().to_string();
+    let servers = lists::addresses(&cluster.name_servers.address_list).count().to_string();
     let summary = Localized(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
         "RocketMQ {}：{}，{} 个 NameServer，命名空间 {}\n",

@@ -1,11 +1,11 @@
-//! Prometheus queries for the alerts and the Grafana dashboard.
+//! Fills in the alerts and the Grafana dashboard of `templates/monitoring/`.
 //!
 //! **Invariant:** every series exists in a live scrape of RocketMQ 5.5.0, which the `alerts` scenario verifies. Every
 //! query selects one cluster, because one Prometheus monitors many.
 //!
 //! Observed properties and limits of the built-in metrics:
 //! - `node_id` is the name of the broker group. Only `pod` distinguishes its replicas.
-//! - No series identifies the master. As a workaround, [`QueryBuilder::masters_query`] uses the POP buffer scan
+//! - No series identifies the master. As a workaround, the variable `masters` uses the POP buffer scan
 //!   counter, which increases only on a master (ten times a second, even without clients).
 //! - No series shows whether a replica is in sync. Pod readiness does, and the PodMonitor adds it to `up` as the label
 //!   `ready`.
@@ -15,59 +15,71 @@
 //! - A proxy has one series, `rocketmq_proxy_up`, which is always 1.
 //! - Controller series have no prefix (`role`, `request_total`), and `role` does not identify the leader.
 
-pub(super) mod alerts;
-pub(super) mod dashboard;
-mod retention;
+mod variables;
 
-use super::Component;
-use crate::cluster::{Cluster, Role, naming};
-use crate::values::schema::format;
+use minijinja::{Value, context};
+use serde_json::Value as Json;
 
-/// Builds queries for the series of one cluster.
-pub(super) struct QueryBuilder {
-    /// `NAMESPACE/NAME` of the PodMonitor, which the Prometheus Operator uses as the `job` label.
-    job: String,
-    /// The range for `rate`: four scrape intervals, which tolerates a failed scrape.
-    rate_window: String,
-}
+use super::patch::parse_without_locations;
+use crate::cluster::Cluster;
+use crate::yaml::Node;
+use variables::Variables;
 
-impl QueryBuilder {
-    pub(super) fn new(cluster: &Cluster) -> Self {
-        let interval = format::seconds(&cluster.monitoring.pod_monitor.interval).unwrap_or(30);
-        Self {
-            job: format!("{}/{}", cluster.release.namespace, naming::monitoring(&cluster.release.name)),
-            rate_window: format!("{}s", interval.saturating_mul(4)),
+const ALERTS: &str = include_str!("../../../templates/monitoring/alerts.yaml");
+const DASHBOARD: &str = include_str!("../../../templates/monitoring/dashboard.json");
+
+/// Returns the template context of each alerting rule.
+pub(super) fn alerts(cluster: &Cluster) -> Vec<Value> {
+    let (mut variables, mut alerts) = (Variables::new(cluster), Vec::new());
+    for entry in parse_without_locations(ALERTS).as_ref().and_then(Node::as_sequence).unwrap_or_default() {
+        let per_group = entry.items("forEachGroup");
+        if per_group.is_empty() {
+            alerts.extend(alert(entry, &variables, ""));
+            continue;
+        }
+        for group in &cluster.groups {
+            let name = group.broker_name.as_str();
+            variables.set("group", &name);
+            variables.set("statefulSet", &group.stateful_set);
+            alerts.extend(per_group.iter().filter_map(|entry| alert(entry, &variables, name)));
         }
     }
-
-    /// Returns a selector for the cluster's series of `metric`. `matchers` holds additional label matchers, and may be
-    /// empty.
-    fn select(&self, metric: &str, matchers: &str) -> String {
-        let separator = if matchers.is_empty() { "" } else { ", " };
-        format!("{metric}{{job=\"{}\"{separator}{matchers}}}", self.job)
-    }
-
-    /// Returns a query for the per-second rate of a counter.
-    fn rate(&self, metric: &str, matchers: &str) -> String {
-        format!("rate({}[{}])", self.select(metric, matchers), self.rate_window)
-    }
-
-    /// Returns a query that has one series for each broker that was master within the rate window.
-    /// One failed scrape does not change the result.
-    ///
-    /// No metric identifies the master, so the query uses the POP buffer scan counter, which increases only there.
-    fn masters_query(&self, matchers: &str) -> String {
-        format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
-    }
-
-    /// Returns a query for the number of Pods that are up, which is 0 if there are none.
-    fn count_up(&self, matchers: &str) -> String {
-        format!("(count({} == 1) or vector(0))", self.select("up", matchers))
-    }
+    alerts
 }
 
-/// Returns the name of the container that runs a controller.
-fn controller_container(cluster: &Cluster) -> &'static str {
-    let role = if cluster.has_embedded_controllers() { Role::NameServer } else { Role::Controller };
-    Component::Part(role).label()
+fn alert(entry: &Node, variables: &Variables, group: &str) -> Option<Value> {
+    let field = |key| variables.expand(entry.get(key)?.as_str()?);
+    Some(context! {
+        name => field("name")?,
+        severity => field("severity")?,
+        lasts => field("for")?,
+        query => field("query")?,
+        summary => field("summary")?,
+        summary_zh => field("summaryZh")?,
+        command => field("command")?,
+        group,
+    })
+}
+
+/// Returns the dashboard as JSON, without the panels that use an undefined variable.
+pub(super) fn dashboard(cluster: &Cluster) -> String {
+    let variables = Variables::new(cluster);
+    let mut dashboard: Json = serde_json::from_str(DASHBOARD).unwrap_or_default();
+    for field in dashboard.as_object_mut().into_iter().flat_map(|fields| fields.values_mut()) {
+        match field {
+            Json::Array(items) => items.retain_mut(|item| expand_strings(item, &variables).is_some()),
+            _ => _ = expand_strings(field, &variables),
+        }
+    }
+    format!("{dashboard:#}\n")
+}
+
+fn expand_strings(value: &mut Json, variables: &Variables) -> Option<()> {
+    match value {
+        Json::String(text) => *text = variables.expand(text)?,
+        Json::Array(items) => items.iter_mut().try_for_each(|item| expand_strings(item, variables))?,
+        Json::Object(fields) => fields.values_mut().try_for_each(|field| expand_strings(field, variables))?,
+        _ => {}
+    }
+    Some(())
 }

@@ -6,6 +6,7 @@ use super::pod::{ContainerSettings, Env};
 use super::{agent, logback, tls};
 pub(super) use crate::cluster::naming::CONFIG_DIR;
 use crate::cluster::{Cluster, ConfigEntry, Jvm, Process};
+use crate::rocketmq::jvm;
 use crate::rocketmq::properties;
 
 /// The name of a per-Pod config file. The kubelet expands the variable.
@@ -30,7 +31,7 @@ pub(super) fn arguments(
         arguments.extend(["-Xms", "-Xmx"].map(|option| format!("{option}{heap_mib}m")));
         arguments.extend(direct_mib.map(|mib| format!("-XX:MaxDirectMemorySize={mib}m")));
     }
-    let has_collector = options.iter().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
+    let has_collector = options.iter().any(|option| jvm::selects_collector(option));
     arguments.extend((!has_collector).then(|| "-XX:+UseG1GC".to_owned()));
     arguments.extend(["-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData"].map(str::to_owned));
     // A recreated Pod has a new IP address. The JVM's default DNS cache TTL of 30 s is too long for controllers.

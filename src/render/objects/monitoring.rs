@@ -1,24 +1,19 @@
 //! The PodMonitor, the PrometheusRule and the ConfigMap with the Grafana dashboard.
 
-use minijinja::{Value, context};
+use minijinja::context;
 
 use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, config_map};
 use super::{Object, ObjectRenderer, object};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::diagnostic::Diagnostics;
-use crate::render::Component;
-use crate::render::monitoring::alerts::{self, Alert};
-use crate::render::monitoring::dashboard;
+use crate::render::{Component, monitoring};
 
 /// The monitoring objects belong to the metrics component (`Role::Exporter`), even if no exporter Pod runs.
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
 /// The default label by which Grafana's sidecar discovers dashboards.
 const DASHBOARD_LABEL: (&str, &str) = ("grafana_dashboard", "1");
-
-/// The page that explains each alert and how to resolve it.
-const RUNBOOK_PATH: &str = "docs/metrics.md";
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let monitoring = &cluster.monitoring;
@@ -53,19 +48,9 @@ fn pod_monitor(cluster: &Cluster) -> Object {
 
 fn prometheus_rule(cluster: &Cluster) -> Object {
     let Release { name, namespace } = &cluster.release;
-    let alerts: Vec<Value> =
-        alerts::for_cluster(cluster).into_iter().map(|alert| alert_rule_context(&cluster.release, alert)).collect();
-    let extra_context = context! { group => format!("{namespace}/{name}"), alerts };
+    let extra_context =
+        context! { release => name, release_namespace => namespace, alerts => monitoring::alerts(cluster) };
     object("prometheus-rule.yaml.j2", monitoring_metadata(cluster, &cluster.monitoring.alerts.labels), extra_context)
-}
-
-/// Returns the context of one alerting rule. Its labels distinguish the clusters and groups that share an alert name.
-fn alert_rule_context(release: &Release, alert: Alert) -> Value {
-    let Alert { name, severity, query, duration, summary, summary_zh, group, command } = alert;
-    let common = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];
-    let labels = string_map_subtree(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
-    let runbook = format!("{RUNBOOK_PATH}, {name}");
-    context! { name, labels, query, lasts => duration, summary, summary_zh, command, runbook }
 }
 
 fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
@@ -73,7 +58,9 @@ fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
     let mut labels = StringMap::from([(label_key.to_owned(), label_value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
-    let file =
-        ConfigMapFile { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
+    let file = ConfigMapFile {
+        name: format!("{}-{name}.json", cluster.release.namespace),
+        text: monitoring::dashboard(cluster),
+    };
     config_map(Metadata::new(cluster, COMPONENT, name).with_labels(&labels), vec![file])
 }

@@ -11,6 +11,7 @@ use super::resources::{init_resources, resources};
 use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
+use crate::k8s::view::escape_dollars;
 use crate::render::Component;
 use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
@@ -240,26 +241,6 @@ fn escaped_arguments(arguments: &[String]) -> Value {
     subtree(sequence(arguments.iter().map(|arg| escape_dollars(arg).into())))
 }
 
-/// Escapes `$$`, which Kubernetes reduces to `$` in arguments and environment variables.
-///
-/// The variable reference `$(NAME)` and its escaped form `$$(NAME)` are left unchanged.
-fn escape_dollars(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(start) = rest.find("$$") {
-        let (before, from_dollars) = rest.split_at(start);
-        let after = from_dollars.trim_start_matches('$');
-        let dollars = from_dollars.strip_suffix(after).unwrap_or_default();
-        escaped.extend([before, dollars]);
-        // Double the run of dollar signs, unless it starts a variable reference.
-        if !after.starts_with('(') {
-            escaped.push_str(dollars);
-        }
-        rest = after;
-    }
-    escaped + rest
-}
-
 /// Returns a list of Kubernetes objects as the user wrote them.
 fn list_subtree(nodes: &[Node]) -> Value {
     subtree(sequence(yaml_values(nodes)))
@@ -336,26 +317,4 @@ pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>
         ("securityContext", security),
         ("volumeMounts", sequence(container.mounts)),
     ])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::analysis::discovery::Variables;
-
-    #[test]
-    fn escaped_text_survives_variable_expansion() {
-        // Each text is escaped, then expanded as the kubelet does with `A=1`. Only variable references may change.
-        for (text, expected) in [
-            ("-Dpassword=a$$b", "-Dpassword=a$$b"),
-            ("a$$$b$$", "a$$$b$$"),
-            ("a$b$", "a$b$"),
-            ("$(A)$$", "1$$"),
-            ("$$(A)", "$(A)"),
-        ] {
-            let mut variables = Variables::default();
-            variables.preset("A", "1");
-            assert_eq!(variables.expanded(&escape_dollars(text)), expected, "{text}");
-        }
-    }
 }

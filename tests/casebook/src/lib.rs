@@ -15,6 +15,7 @@
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
 
 pub mod faults;
+pub mod markdown;
 
 use std::fmt::Write as _;
 use std::io;

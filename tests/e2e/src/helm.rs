@@ -1,7 +1,7 @@
 //! Runs the real Helm 3 and Helm 4 with `rmq` as the post-renderer, isolated from the user's Helm settings.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::Output;
 
 use anyhow::{Context, Result, ensure};
 
@@ -54,7 +54,7 @@ impl Helm {
         let post_renderer = ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec();
         let helm =
             Self { shows_renderer_errors: false, ..Self::new(testbed, "helm-4", &helm_tools.four, post_renderer)? };
-        if !helm.home.join("HELM_DATA_HOME/plugins").is_dir() {
+        if !helm.home.join("data/plugins").is_dir() {
             helm.run(&["plugin", "install", &helm_tools.post_renderer.display().to_string()])?;
         }
         Ok(helm)
@@ -112,13 +112,10 @@ impl Helm {
 
     /// Runs Helm without checking its exit status. Paths in `args` are relative to the repository root.
     fn run_unchecked(&self, args: &[&str]) -> Result<Output> {
-        let mut helm = Command::new(&self.program);
-        helm.args(args).env_clear().current_dir(&self.project).env("HOME", &self.home);
+        let mut helm = common::helm::isolated_command(&self.program, &self.home);
+        helm.args(args).current_dir(&self.project);
         helm.env("KUBECONFIG", &self.kubeconfig).env("RMQ_REPORT", self.report_path());
-        for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
-            helm.env(variable, self.home.join(variable));
-        }
-        helm.stdin(Stdio::null()).output().with_context(|| format!("cannot start {}", self.name))
+        helm.output().with_context(|| format!("cannot start {}", self.name))
     }
 }
 

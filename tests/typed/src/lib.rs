@@ -5,6 +5,7 @@
 #![allow(clippy::disallowed_methods, reason = "tests do I/O")]
 
 mod differential;
+mod example;
 mod merge;
 mod record;
 mod rendered;

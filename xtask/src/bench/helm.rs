@@ -19,12 +19,9 @@ pub fn install_optimised(go_package: &str) -> Result<PathBuf> {
 /// Returns a `helm template` command for the benchmark chart, with `extra_objects` additional objects.
 pub fn template_command(helm: &Path, extra_objects: usize) -> Command {
     let home = build::target().join("bench").join("helm-home");
-    let mut command = Command::new(helm);
+    let mut command = common::helm::isolated_command(helm, &home);
     command.args(["template", "rocketmq"]).arg(process::project_root().join("xtask/bench/chart"));
     command.arg("--set").arg(format!("extraConfigs={extra_objects}"));
-    for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
-        command.env(variable, home.join(variable));
-    }
     command
 }
 

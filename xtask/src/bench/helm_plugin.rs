@@ -84,9 +84,8 @@ struct IsolatedHelm {
 
 impl IsolatedHelm {
     fn helm_command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(&self.helm);
-        command.args(args).env("HELM_DATA_HOME", self.home.join("data"));
-        command.env("HELM_CONFIG_HOME", self.home.join("config")).env("HELM_CACHE_HOME", self.home.join("cache"));
+        let mut command = common::helm::isolated_command(&self.helm, &self.home);
+        command.args(args);
         command
     }
 

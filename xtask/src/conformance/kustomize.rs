@@ -281,7 +281,7 @@ fn check_documented_commands(fixture: &Fixture) -> Result<()> {
     fixture
         .write_files("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
     let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
-    let blocks: Vec<&str> = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    let blocks: Vec<&str> = casebook::markdown::blocks(&page, "sh");
     ensure!(blocks.len() == 4, "expected four blocks in {DOC_PAGE}, found {}", blocks.len());
     for block in blocks {
         let output = fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?;

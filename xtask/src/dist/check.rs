@@ -104,7 +104,7 @@ fn add_missing_dll(program: &Path) -> Result<()> {
 fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
-        let mut code_blocks = text.split("```sh\n").filter_map(|rest| rest.split("```").next());
+        let mut code_blocks = casebook::markdown::blocks(&text, "sh").into_iter();
         let documented = code_blocks
             .find(|block| block.starts_with("tar "))
             .with_context(|| format!("{page} installs no archive"))?;

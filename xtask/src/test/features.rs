@@ -11,8 +11,8 @@ use crate::process::{self, cargo};
 /// Fails if a member of the workspace changes the features of a crate that `cargo run` builds.
 pub fn check() -> Result<()> {
     let alone = crates_with_features("--package rmq --edges normal,build")?;
-    // `glue` does not depend on `rmq`, and is never built with it.
-    let together = crates_with_features("--workspace --exclude glue")?;
+    // `glue` does not depend on `rmq`, and is never built with it. `typed` tests an optional feature.
+    let together = crates_with_features("--workspace --exclude glue --exclude typed")?;
     let changed = &alone - &together;
     ensure!(changed.is_empty(), "the workspace enables more features than Cargo.toml does for {changed:#?}");
     Ok(())

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort};
-use crate::analysis::connectivity::server::Server;
+use crate::analysis::discovery::server::Server;
 use crate::analysis::discovery::{Container, Expression, Labels, Selector};
 use crate::clients::connectivity::AllowedSource;
 use crate::k8s::documents::Identity;

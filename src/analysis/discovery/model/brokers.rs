@@ -7,6 +7,7 @@ use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, Larg
 use crate::cluster::model::{Brokers, Known, WriteQuorum};
 use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
 use crate::diagnostic::msg;
+use crate::k8s::dns;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
@@ -181,7 +182,7 @@ fn write_quorum(config: &ConfigEntries, mode: Mode, group_size: u32, is_v5: Know
 fn advertised_address(config: &ConfigEntries) -> Known<Fact<Advertised>> {
     let host = config.values_of("brokerIP1").next().cloned();
     let host = host.ok_or("no config file sets `brokerIP1`, so the broker advertises its Pod IP")?;
-    let is_service_name = host.ends_with(".svc") || host.contains(".svc.");
+    let is_service_name = dns::is_cluster_name(&host);
     Ok(host.with(match host.parse::<Ipv4Addr>() {
         Ok(_) => Advertised::Address,
         Err(_) if is_service_name => Advertised::Service,

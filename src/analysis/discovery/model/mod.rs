@@ -3,7 +3,6 @@
 mod broker_groups;
 mod brokers;
 mod operator;
-mod setup;
 
 use std::collections::BTreeMap;
 
@@ -16,6 +15,8 @@ use crate::cluster::model::{
 };
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::source::{Location, Sources};
+use crate::k8s::dns;
+use crate::rocketmq::lists;
 use crate::values::{Mode, PersistenceType};
 
 impl Model {
@@ -283,7 +284,7 @@ fn name_server_key(workload: &Workload, config: &ConfigEntries) -> String {
     let value_of = |key: &'static str| config.values_of(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
     match value_of("namesrvAddr").filter(|list| !list.is_empty()) {
-        Some(list) if list.split(';').all(|address| address.contains(".svc")) => list,
+        Some(list) if lists::addresses(&list).all(dns::is_cluster_name) => list,
         // A short DNS name resolves differently in each namespace.
         Some(list) => format!("{namespace:?} {list}"),
         None => format!("{namespace:?} {:?}", value_of("brokerClusterName")),
@@ -296,4 +297,21 @@ fn replica_count_fact(workload: &Workload, count: u32) -> Fact<u32> {
         Some(replicas) => workload_fact(workload, count, &replicas.field, replicas.location),
         None => workload_fact(workload, count, "spec.replicas", None),
     }
+}
+
+/// Returns one model for each sorted list of workload indexes.
+pub(crate) fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
+    if clusters.is_empty() {
+        return Vec::new();
+    }
+    let builder = ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) };
+    let component_range = |workload: &usize| {
+        // The components (`parts`) are sorted by workload index, so those of one workload form a range.
+        let start_of = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
+        start_of(*workload)..start_of(workload + 1)
+    };
+    clusters
+        .iter()
+        .map(|cluster| builder.build_model(&cluster.iter().flat_map(component_range).collect::<Vec<_>>()))
+        .collect()
 }

@@ -5,6 +5,8 @@ use std::net::IpAddr;
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::diagnostic::{Message, Severity, msg};
+use crate::k8s::dns;
+use crate::k8s::dns::ServiceDnsName;
 
 /// Why an address does not work. The rule that reports the problem adds its code and the location.
 pub(crate) struct AddressProblem {
@@ -51,46 +53,33 @@ pub(crate) fn is_placeholder(host: &str) -> bool {
         || ["your-", "your_", "changeme"].iter().any(|prefix| lower.starts_with(prefix))
 }
 
-/// The in-cluster DNS name of a Service or of a StatefulSet Pod.
-pub(crate) struct DnsName<'a> {
-    pub(crate) pod: Option<&'a str>,
-    pub(crate) service: &'a str,
-    pub(crate) namespace: Option<&'a str>,
-}
-
-impl<'a> DnsName<'a> {
-    /// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
-    pub(crate) fn parse(context: &LintContext<'_>, client_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
-        const TOP_LEVEL_DOMAINS: [&str; 7] = ["com", "net", "org", "cn", "io", "local", "internal"];
-        if is_ip_address(host) {
-            return None;
-        }
-        let is_service = |name| context.service(None, name).is_some();
-        // Without the `svc` label, a name is ambiguous, so the Services and Pods in the input decide its form.
-        let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
-            [service] => (None, service, client_namespace),
-            [service, namespace, "svc", ..] => (None, service, Some(namespace)),
-            [pod, service, namespace, "svc", ..] => (Some(pod), service, Some(namespace)),
-            [pod, service]
-                if (is_service(service) || is_stateful_set_pod(context, pod, service, None)) && !is_service(pod) =>
-            {
-                (Some(pod), service, client_namespace)
-            }
-            // A name such as `mq.com` is external, even if a Service is named `mq`.
-            [service, namespace] if is_service(service) && !TOP_LEVEL_DOMAINS.contains(&namespace) => {
-                (None, service, Some(namespace))
-            }
-            [pod, service, namespace]
-                if is_service(service)
-                    || (is_stateful_set_pod(context, pod, service, Some(namespace))
-                        && client_namespace == Some(namespace)) =>
-            {
-                (Some(pod), service, Some(namespace))
-            }
-            _ => return None,
-        };
-        Some(Self { pod, service, namespace })
+/// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
+pub(crate) fn parse_dns_name<'a>(
+    context: &LintContext<'_>,
+    client_namespace: Option<&'a str>,
+    host: &'a str,
+) -> Option<ServiceDnsName<'a>> {
+    const TOP_LEVEL_DOMAINS: [&str; 7] = ["com", "net", "org", "cn", "io", "local", "internal"];
+    if let Some(name) = ServiceDnsName::qualified(host) {
+        return Some(name);
     }
+    let is_service = |name| context.service(None, name).is_some();
+    // A short name is ambiguous, so the Services and Pods in the input decide its form.
+    let name = ServiceDnsName::short_forms(host).into_iter().find(
+        |&ServiceDnsName { pod, service, namespace, .. }| match (pod, namespace) {
+            (None, None) => !is_ip_address(host),
+            // A name such as `mq.com` is external, even if a Service is named `mq`.
+            (None, Some(namespace)) => is_service(service) && !TOP_LEVEL_DOMAINS.contains(&namespace),
+            (Some(pod), None) => {
+                (is_service(service) || is_stateful_set_pod(context, pod, service, None)) && !is_service(pod)
+            }
+            (Some(pod), Some(_)) => {
+                is_service(service)
+                    || (is_stateful_set_pod(context, pod, service, namespace) && client_namespace == namespace)
+            }
+        },
+    )?;
+    Some(ServiceDnsName { namespace: name.namespace.or(client_namespace), ..name })
 }
 
 /// Returns true if `pod` belongs to a StatefulSet. Without a namespace, `service` must also be its `serviceName`.
@@ -111,7 +100,7 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     if has_custom_dns(server) {
         return None;
     }
-    let name = DnsName::parse(context, server.namespace(), host)?;
+    let name = parse_dns_name(context, server.namespace(), host)?;
     let pod = name.pod.unwrap_or(name.service);
     if name.pod.is_none() && context.service(None, pod).is_some() {
         return None;
@@ -146,10 +135,10 @@ pub(crate) fn service_name_problem(
     server: &Server<'_>,
     host: &str,
 ) -> Option<AddressProblem> {
-    if !host.contains(".svc") || has_custom_dns(server) {
+    if !dns::is_cluster_name(host) || has_custom_dns(server) {
         return None;
     }
-    let name = DnsName::parse(context, server.namespace(), host)?;
+    let name = parse_dns_name(context, server.namespace(), host)?;
     let own_service = context.inventory.services_of(server.workload).next()?;
     let may_be_outside_input =
         name.namespace != server.namespace() && context.service(server.namespace(), name.service).is_none();

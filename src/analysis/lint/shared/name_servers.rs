@@ -4,6 +4,7 @@ use crate::analysis::discovery::Variable;
 use crate::analysis::lint::server::Server;
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
+use crate::rocketmq::jvm;
 
 /// The roles that connect to name servers.
 pub(crate) const NAME_SERVER_CLIENTS: &[Role] = &[Role::Broker, Role::Proxy, Role::Console, Role::Exporter];
@@ -65,8 +66,7 @@ fn list_from_system_property(server: &Server<'_>) -> Option<NameServerList> {
     let variables = server.environment.variables.iter().map(|variable| (variable.text(), variable.location));
     let args = server.environment.words.iter().map(|arg| (arg.as_str(), server.command_location()));
     variables.chain(args).find_map(|(text, location)| {
-        let (_, rest) = PROPERTY_SUFFIXES.iter().find_map(|suffix| text.rsplit_once(suffix))?;
-        let list = rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next()?;
+        let list = PROPERTY_SUFFIXES.iter().find_map(|suffix| jvm::property(text, suffix))?;
         Some(NameServerList::new(list, location))
     })
 }

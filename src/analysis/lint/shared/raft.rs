@@ -15,8 +15,3 @@ pub(crate) fn peer_list(config: &ServerConfig) -> Option<(&'static str, &ConfigE
     let peers = config.get(peers_key).filter(|peers| !has_placeholder(&peers.value))?;
     Some((id_key, peers))
 }
-
-/// Returns the ID and address of each peer.
-pub(crate) fn split_peers(peers: &ConfigEntry) -> impl Iterator<Item = (&str, &str)> {
-    peers.value.split(';').filter_map(|peer| peer.trim().split_once('-'))
-}

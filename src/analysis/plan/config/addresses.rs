@@ -1,25 +1,21 @@
 //! Assesses changes to the addresses that servers connect to or advertise.
 
-use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use crate::analysis::plan::comparison::Comparison;
 use crate::analysis::plan::side::Side;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
-
-fn split_addresses(addresses: &str) -> BTreeSet<&str> {
-    let mut list = BTreeSet::new();
-    list.extend(addresses.split(';').map(str::trim).filter(|address| !address.is_empty()));
-    list
-}
+use crate::k8s::dns;
+use crate::k8s::dns::ServiceDnsName;
+use crate::rocketmq::lists;
 
 /// Returns true if the host in `address` names a Service in the manifests, or a Pod that such a Service selects.
 fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
-    let host = address.split(':').next().unwrap_or(address);
     // The Service name is the first label of `SERVICE.NAMESPACE`, or the second label of `POD.SERVICE`.
-    host.split('.').take(2).any(|name| side.has_object("Service", name))
+    lists::host(address).split('.').take(2).any(|name| side.has_object("Service", name))
 }
 
 /// Returns the effect of a changed cluster domain in `.svc` host names; `None` if the domain is unchanged.
@@ -40,9 +36,7 @@ pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
 
 /// Returns the domain after `.svc.` in the first in-cluster name of an address list, such as `cluster.local`.
 fn cluster_domain(addresses: &str) -> Option<&str> {
-    let (_, after_svc) = addresses.split_once(".svc.")?;
-    let domain = after_svc.split([':', ';']).next()?;
-    Some(domain.trim_end_matches(['.', ' ']))
+    lists::addresses(addresses).find_map(|address| ServiceDnsName::qualified(lists::host(address))?.domain)
 }
 
 /// Assesses a changed list of name servers. `values` is `[old, new]`.
@@ -54,7 +48,7 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (split_addresses(old), split_addresses(new));
+    let (old, new) = (lists::addresses(old).collect_set(), lists::addresses(new).collect_set());
     let drops_external = old.difference(&new).any(|address| !is_in_manifests(comparison.old, address));
     let adds_external = new.difference(&old).any(|address| !is_in_manifests(comparison.new, address));
     let has_common_address = !old.is_disjoint(&new);
@@ -84,7 +78,7 @@ pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (split_addresses(old), split_addresses(new));
+    let (old, new) = (lists::addresses(old).collect_set(), lists::addresses(new).collect_set());
     if old.is_disjoint(&new) {
         return Effect::new(
             Severity::Stop,
@@ -104,7 +98,7 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let [was_cluster_dns_name, is_cluster_dns_name] = [old, new].map(|host| host.contains(".svc"));
+    let [was_cluster_dns_name, is_cluster_dns_name] = [old, new].map(dns::is_cluster_name);
     if is_cluster_dns_name && was_cluster_dns_name {
         unknown(msg!("the new name must resolve to the same Pod"))
     } else if is_cluster_dns_name {

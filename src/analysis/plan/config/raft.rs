@@ -7,6 +7,7 @@ use super::addresses::assess_domain_change;
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
+use crate::rocketmq::lists;
 
 /// How a list of peers changes.
 enum MembershipChange {
@@ -24,8 +25,7 @@ enum MembershipChange {
 
 /// Compares two semicolon-separated lists of Raft peers.
 fn classify_peer_change(old: &str, new: &str) -> MembershipChange {
-    let [old, new] =
-        [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());
+    let [old, new] = [old, new].map(|peers| lists::addresses(peers).collect::<Vec<_>>());
     let (old_quorum, new_quorum) = (old.len() / 2 + 1, new.len() / 2 + 1);
     let (shorter, longer) = if old.len() < new.len() { (&old, &new) } else { (&new, &old) };
     if old.len() == new.len() || !longer.starts_with(shorter) {

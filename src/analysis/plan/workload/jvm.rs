@@ -11,6 +11,7 @@ use crate::analysis::plan::diff::option_name;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
+use crate::rocketmq::jvm;
 
 /// Returns the size in bytes that an argument such as `-Xmx2g` gives to the option `name`.
 fn parse_size_option(argument: &str, name: &str) -> Option<u64> {
@@ -116,10 +117,7 @@ struct TlsSettings {
 impl TlsSettings {
     /// Reads the TLS settings from a workload's JVM options; `None` if `tls.server.mode` has an unknown value.
     fn new(resource: &ObjectVersion<'_>) -> Option<Self> {
-        // The last occurrence of an option in the object's JSON text wins. Its value ends at a space, quote or escape.
-        let value = |option: &str| {
-            resource.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
-        };
+        let value = |option: &str| jvm::property(&resource.object.json, option);
         let (accepts_tls, accepts_plaintext) = match value("-Dtls.server.mode=") {
             Some("disabled") => (false, true),
             Some("permissive") | None => (true, true),

@@ -14,6 +14,7 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, unknown};
 use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
+use crate::rocketmq::lists;
 
 /// Assesses a changed `replicas` field by the Pods that it adds or removes.
 pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
@@ -101,7 +102,7 @@ fn assess_added_pods(
     ordinals: Range<u32>,
 ) -> Verdict {
     // The node count is zero if the input does not list the nodes.
-    let nodes = comparison.old.status.nodes.values().filter(|node| !node.is_cordoned).count();
+    let nodes = comparison.old.status.nodes.values().filter(|node| !node.status.is_cordoned).count();
     let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
@@ -219,8 +220,9 @@ impl RemovedPods<'_> {
             .flat_map(|workload| new.inventory.components_of(workload));
         let peer_list =
             components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
-        let peer_count =
-            peer_list.and_then(|list| u32::try_from(list.split(';').count()).ok()).unwrap_or(self.workload.count());
+        let peer_count = peer_list
+            .and_then(|list| u32::try_from(lists::entries(&list).count()).ok())
+            .unwrap_or(self.workload.count());
         let remaining_pods = self.ordinals.start;
         if remaining_pods > peer_count / 2 {
             let message = msg!("Controllers are removed, so the remaining ones tolerate fewer failures");

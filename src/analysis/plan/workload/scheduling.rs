@@ -91,10 +91,10 @@ fn affinity_terms(pod: &Value) -> Vec<Selector> {
 }
 
 fn why_unfit(node: &LiveNode, pod: &Value, is_selected: bool, needed: [u64; 3]) -> Option<Message> {
-    if node.is_cordoned {
+    if node.status.is_cordoned {
         return Some(msg!("is cordoned"));
     }
-    if !node.is_ready {
+    if !node.status.is_ready {
         return Some(msg!("is not ready"));
     }
     if !is_selected {

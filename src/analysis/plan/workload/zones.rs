@@ -110,7 +110,7 @@ pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Ver
     let had_spread_rule = ZoneRule::all_in_pod_spec(old).any(|old_rule| !old_rule.is_anti_affinity());
     let is_spread_rule = !rule.is_anti_affinity();
     let newly_needs_zone_labels = is_spread_rule && !had_spread_rule;
-    if newly_needs_zone_labels && status.has_nodes() && status.zone_by_node.is_empty() {
+    if newly_needs_zone_labels && status.has_nodes() && status.zone_count() == 0 {
         let message = msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL);
         return stall_effect(message).into();
     }
@@ -160,7 +160,7 @@ fn selected_workloads<'a>(context: &Context<'a>, rule: &ZoneRule<'_>) -> Option<
 /// Checks whether each Pod can return to its current zone. Returns `None` if the live objects do not decide that.
 fn assess_live_placement(context: &Context<'_>, rule: &ZoneRule<'_>) -> Option<Verdict> {
     let status = &context.pair.old.side.status;
-    if status.zone_by_node.is_empty() || rule.has_field("matchLabelKeys") {
+    if status.zone_count() == 0 || rule.has_field("matchLabelKeys") {
         return None;
     }
     let zone_of = |workload: &Workload, ordinal| {

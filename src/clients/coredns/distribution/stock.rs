@@ -46,77 +46,13 @@ pub(super) const EKS: Distribution = Distribution {
 };
 
 /// The default Corefile of kubeadm 1.33.
-const KUBEADM_COREFILE: &str = "\
-.:53 {
-    errors
-    health {
-       lameduck 5s
-    }
-    ready
-    kubernetes CLUSTER_DOMAIN in-addr.arpa ip6.arpa {
-       pods insecure
-       fallthrough in-addr.arpa ip6.arpa
-       ttl 30
-    }
-    prometheus :9153
-    forward . /etc/resolv.conf {
-       max_concurrent 1000
-    }
-    cache 30 {
-       disable success CLUSTER_DOMAIN
-       disable denial CLUSTER_DOMAIN
-    }
-    loop
-    reload
-    loadbalance
-}
-";
+const KUBEADM_COREFILE: &str = include_str!("../../../../templates/coredns/kubeadm.corefile");
 
 /// The default Corefile according to TKE's documentation.
-const TKE_COREFILE: &str = "\
-.:53 {
-    template ANY HINFO . {
-        rcode NXDOMAIN
-    }
-    errors
-    health {
-        lameduck 30s
-    }
-    ready
-    kubernetes CLUSTER_DOMAIN. in-addr.arpa ip6.arpa {
-        pods insecure
-        fallthrough in-addr.arpa ip6.arpa
-    }
-    prometheus :9153
-    forward . /etc/resolv.conf {
-        prefer_udp
-    }
-    cache 30
-    reload
-    loadbalance
-}
-";
+const TKE_COREFILE: &str = include_str!("../../../../templates/coredns/tke.corefile");
 
 /// The default Corefile of the EKS add-on.
-const EKS_COREFILE: &str = "\
-.:53 {
-    errors
-    health {
-        lameduck 5s
-    }
-    ready
-    kubernetes CLUSTER_DOMAIN in-addr.arpa ip6.arpa {
-        pods insecure
-        fallthrough in-addr.arpa ip6.arpa
-    }
-    prometheus :9153
-    forward . /etc/resolv.conf
-    cache 30
-    loop
-    reload
-    loadbalance
-}
-";
+const EKS_COREFILE: &str = include_str!("../../../../templates/coredns/eks.corefile");
 
 /// The placeholder for the cluster domain in the default Corefiles, such as `KUBEADM_COREFILE`.
 const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";

@@ -280,9 +280,9 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
 /// Runs the commands from docs/accounts.md that change rules and passwords.
 fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Result<()> {
     let page = std::fs::read_to_string(release.testbed.tools.project.join("docs/accounts.md"))?;
-    let (_, block) =
-        page.split_once("<!-- runs: rules -->\n```sh\n").context("no such commands in docs/accounts.md")?;
-    let (block, _) = block.split_once("```").context("no end of the commands")?;
+    let block = casebook::markdown::blocks_after(&page, "<!-- runs: rules -->")
+        .pop()
+        .context("no such commands in docs/accounts.md")?;
     for line in block.lines() {
         // Each line is a `kubectl exec` call. Run the command that follows `--`.
         let (_, command) = line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?;

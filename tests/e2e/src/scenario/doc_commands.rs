@@ -168,10 +168,8 @@ fn mask_generated_names(log: &str) -> Vec<&str> {
 
 /// Returns the lines of each code block that follows this marker.
 fn code_blocks_after(text: &str, marker: &str) -> Vec<Vec<String>> {
-    let blocks = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
-    // The first line of a block is its language.
     let code_lines = |block: &str| -> Vec<String> {
-        block.lines().skip(1).map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
+        block.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
     };
-    blocks.map(code_lines).collect()
+    casebook::markdown::blocks_after(text, marker).into_iter().map(code_lines).collect()
 }

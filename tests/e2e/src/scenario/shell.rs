@@ -63,10 +63,9 @@ impl<'a> Shell<'a> {
     /// Returns the code block after a marker in a guide.
     pub fn read_code_block(&self, guide: &str, marker: &str) -> Result<String> {
         let text = fs::read_to_string(self.testbed.tools.project.join(guide))?;
-        let (_, rest) =
-            text.split_once(&format!("<!-- {marker} -->\n```")).with_context(|| format!("{guide}: {marker}?"))?;
-        let (block, _) = rest.split_once("```").context("no end of the block")?;
-        let (_language, code) = block.split_once('\n').context("no end of the block")?;
+        let code = *casebook::markdown::blocks_after(&text, &format!("<!-- {marker} -->"))
+            .first()
+            .with_context(|| format!("{guide}: {marker}?"))?;
         Ok(code.to_owned())
     }
 

@@ -4,5 +4,6 @@
 
 pub mod cache;
 pub mod directories;
+pub mod helm;
 pub mod maven;
 pub mod process;

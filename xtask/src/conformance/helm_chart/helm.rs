@@ -2,7 +2,7 @@
 
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Output};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
@@ -182,10 +182,9 @@ impl Helm {
             symlink(&self.rmq, bin.join("rmq"))?;
         }
         let path = std::env::var("PATH").unwrap_or_default();
-        let mut shell = Command::new("sh");
-        shell.args(["-ec", command_line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
-        self.set_isolated_home(&mut shell);
-        Ok(shell.stdin(Stdio::null()).output()?)
+        let mut shell = common::helm::isolated_command("sh", &self.home);
+        shell.args(["-ec", command_line]).env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
+        Ok(shell.output()?)
     }
 
     /// Returns the objects that `rmq render` prints for the same values.
@@ -205,20 +204,12 @@ impl Helm {
 
     /// Runs Helm in its isolated home. If `report_file` is given, the post-renderer writes its report there.
     fn run(&self, args: &[String], report_file: Option<&Path>) -> Result<Output> {
-        let mut helm = Command::new(&self.program);
-        helm.args(args).env_clear();
-        self.set_isolated_home(&mut helm);
+        let mut helm = common::helm::isolated_command(&self.program, &self.home);
+        helm.args(args);
         if let Some(report_file) = report_file {
             helm.env("RMQ_REPORT", report_file);
         }
-        helm.stdin(Stdio::null()).output().context("cannot start helm")
-    }
-
-    fn set_isolated_home(&self, command: &mut Command) {
-        command.env("HOME", &self.home);
-        for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
-            command.env(variable, self.home.join(variable));
-        }
+        helm.output().context("cannot start helm")
     }
 }
 

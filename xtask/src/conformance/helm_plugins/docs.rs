@@ -20,7 +20,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     for (version, heading) in [(HelmVersion::Three, "## In Helm 3\n"), (HelmVersion::Four, "## In Helm 4\n")] {
         let (_, section) = page.split_once(heading).with_context(|| format!("{DOC_PAGE} has no section {heading}"))?;
         let section = section.split("\n## ").next().unwrap_or_default();
-        let blocks: Vec<&str> = section.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+        let blocks: Vec<&str> = casebook::markdown::blocks(section, "sh");
         ensure!(blocks.len() == 2, "expected two blocks under {heading}, found {}", blocks.len());
         let helm = Helm::new(version, "page")?;
         prepare_working_dir(fixture, &helm)?;

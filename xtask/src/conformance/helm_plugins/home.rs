@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::fs::File;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
@@ -96,15 +96,14 @@ impl Helm {
 
     /// Returns a command that runs `program` in this Helm's isolated environment.
     pub fn isolated_command(&self, program: &Path) -> Command {
-        let mut command = Command::new(program);
-        command.env_clear().env("HOME", &self.home).current_dir(process::project_root());
+        let mut command = common::helm::isolated_command(program, &self.home);
+        command.current_dir(process::project_root());
         match &self.path_override {
             Some(path_override) => command.env("PATH", path_override),
             None => command.env("PATH", std::env::var_os("PATH").unwrap_or_default()),
         };
-        command.env("HELM_DATA_HOME", self.home.join("data")).env("HELM_CONFIG_HOME", self.home.join("config"));
         // All homes share one cache, so that Helm 4 compiles each WebAssembly module only once.
-        command.env("HELM_CACHE_HOME", helm_homes_dir().join("cache")).stdin(Stdio::null());
+        command.env("HELM_CACHE_HOME", helm_homes_dir().join("cache"));
         command
     }
 

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, acl_without_effect, default_login};
 use crate::analysis::discovery::{ConfigLocator, ConfigText};
-use crate::analysis::lint::kind::is_acl_file;
 use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
+use crate::analysis::load::kind::is_acl_file;
 use crate::cluster::Role;
 use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};

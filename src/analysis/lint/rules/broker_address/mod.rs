@@ -7,6 +7,7 @@ use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::dns;
 
 pub(crate) const CODE: Code = Code { number: 519, name: "broker-address" };
 
@@ -35,7 +36,7 @@ pub(super) fn check_placeholder(config: &ServerConfig, entry: &ConfigEntry) -> O
 /// Reports a `brokerIP1` that does not resolve. Only `.svc` names are checked, because clients may resolve other names
 /// through their hosts files.
 fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let entry = server.config.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
+    let entry = server.config.get("brokerIP1").filter(|entry| dns::is_cluster_name(&entry.value))?;
     let host = entry.value.trim();
     let problem = pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
     let message = msg!("clients cannot resolve the broker's address: {}", problem.message);

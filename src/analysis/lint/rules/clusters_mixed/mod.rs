@@ -7,6 +7,8 @@ use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::dns;
+use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
 
@@ -25,7 +27,8 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
             continue;
         };
         // A short DNS name resolves differently in each namespace.
-        let namespace = if name_servers.list.contains(".svc") { None } else { server.namespace() };
+        let namespace =
+            if lists::addresses(&name_servers.list).any(dns::is_cluster_name) { None } else { server.namespace() };
         let list_key = format!("{:?} {}", namespace, name_servers.list.trim());
         let name = cluster.value.trim();
         let first = *first_cluster_by_list.entry(list_key).or_insert(name);

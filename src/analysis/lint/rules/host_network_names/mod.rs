@@ -5,6 +5,8 @@ use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, name_server_list};
 use crate::diagnostic::{Code, Diagnostic};
+use crate::k8s::dns;
+use crate::rocketmq::lists;
 use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 513, name: "host-network-names" };
@@ -25,9 +27,9 @@ fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
             && !is_ip_address(host)
             && !is_loopback(host)
             && !has_placeholder(host)
-            && (!host.contains('.') || host.contains(".svc"))
+            && (!host.contains('.') || dns::is_cluster_name(host))
     };
-    let needs_cluster_dns = name_server_list(server)?.list.split([';', ',']).map(str::trim).any(is_cluster_name);
+    let needs_cluster_dns = name_server_list(server)?.list.split(',').flat_map(lists::addresses).any(is_cluster_name);
     let uses_cluster_dns = server.pod.get("dnsPolicy").and_then(Node::as_str) == Some("ClusterFirstWithHostNet");
     let message = "this Pod cannot resolve Service names: with `hostNetwork`, it uses the node's DNS";
     (needs_cluster_dns && !uses_cluster_dns).then(|| {

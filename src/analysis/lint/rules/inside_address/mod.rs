@@ -4,6 +4,7 @@ use super::{Check, LintContext, Rule, Server, broker_address, node_port_differs}
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::cluster::{Listener, Role};
 use crate::diagnostic::{Code, Diagnostic, Message, Severity, msg};
+use crate::k8s::dns;
 use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 511, name: "inside-address" };
@@ -99,7 +100,7 @@ fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> 
         return Some(("its Pod IP".into(), Severity::Error));
     }
     let name = server.config.value("brokerIP1")?;
-    let severity = if name.contains(".svc") {
+    let severity = if dns::is_cluster_name(name) {
         Severity::Error
     } else if context.service(None, name).is_some() && !server.is_rendered_by_rmq() {
         // External clients may have the name of the Service in their hosts files.

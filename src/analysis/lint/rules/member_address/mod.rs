@@ -4,9 +4,10 @@ use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::hosts::{AddressProblem, is_loopback, pod_name_problem, service_name_problem};
-use crate::analysis::lint::shared::raft::{peer_list, split_peers};
+use crate::analysis::lint::shared::raft::peer_list;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
+use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 415, name: "member-address" };
 
@@ -36,10 +37,10 @@ fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
 fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let config = &server.config;
     let (list, addresses): (_, Vec<&str>) = if let Some((_, peers)) = peer_list(config) {
-        (peers, split_peers(peers).map(|(_, address)| address).collect())
+        (peers, lists::peers(&peers.value).map(|(_, address)| address).collect())
     } else if config.is_on("enableControllerMode") {
         let controllers = config.get("controllerAddr").filter(|entry| !has_placeholder(&entry.value))?;
-        (controllers, controllers.value.split(';').collect())
+        (controllers, lists::entries(&controllers.value).collect())
     } else {
         return None;
     };

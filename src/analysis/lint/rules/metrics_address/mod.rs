@@ -5,6 +5,7 @@ use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::harmful_setting::version_may_be_at_least;
 use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
 use crate::diagnostic::{Code, Diagnostic};
+use crate::k8s::dns;
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 517, name: "metrics-address" };
@@ -27,7 +28,7 @@ fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let is_external = if is_ip_address(address) {
         !is_loopback(address)
     } else {
-        address.contains('.') && !address.contains(".svc") && !may_be_pod_name
+        address.contains('.') && !dns::is_cluster_name(address) && !may_be_pod_name
     };
     let message = "the metrics exporter binds to `brokerIP1`, which the Pod does not have: the broker exits at startup";
     let may_have_exporter = version_may_be_at_least(file, Version::new(5, 1, 0));

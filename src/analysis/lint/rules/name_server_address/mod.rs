@@ -5,12 +5,16 @@ use std::collections::BTreeSet;
 use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::discovery::{NodeConstraint, Service, Workload};
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
-use crate::analysis::lint::shared::hosts::{AddressProblem, DnsName, is_loopback, is_placeholder, pod_name_problem};
+use crate::analysis::lint::shared::hosts::{
+    AddressProblem, is_loopback, is_placeholder, parse_dns_name, pod_name_problem,
+};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::dns::ServiceDnsName;
 use crate::k8s::view::Container;
+use crate::rocketmq::lists;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
@@ -72,7 +76,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let NameServerList { list, location } = name_server_list(server)?;
     let address_problems = || {
-        split_addresses(&list).filter(|address| !has_placeholder(address)).find_map(|address| {
+        lists::addresses(&list).filter(|address| !has_placeholder(address)).find_map(|address| {
             let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
             address_problem(context, server, host, port.parse().unwrap_or(ports::NAME_SERVER))
         })
@@ -104,10 +108,6 @@ fn problem_to_finding(problem: AddressProblem, location: Option<Location>) -> Di
     Diagnostic::new(problem.severity, CODE, problem.message).at(location).help(problem.help)
 }
 
-fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
-    list.split(';').map(str::trim).filter(|address| !address.is_empty())
-}
-
 /// Returns the first syntax error or duplicate in the name server list of a server with this role. Skips a list with a
 /// `$` variable, because its final text is unknown.
 fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
@@ -128,8 +128,8 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
         ));
     }
     let mut seen = BTreeSet::new();
-    for address in address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()) {
-        let host = address.split_once(':').map_or(address, |(host, _port)| host);
+    for address in address_list.split(',').flat_map(lists::addresses) {
+        let host = lists::host(address);
         if is_placeholder(host) {
             return Some(AddressProblem::error(msg!("`{}` is not a valid name server address", address), help));
         }
@@ -152,9 +152,9 @@ fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list:
     }
     let parse_host = |address| {
         let (host, _port) = str::rsplit_once(address, ':')?;
-        DnsName::parse(context, server.namespace(), host)
+        parse_dns_name(context, server.namespace(), host)
     };
-    let names: Vec<DnsName<'_>> = split_addresses(list).map(parse_host).collect::<Option<_>>()?;
+    let names: Vec<ServiceDnsName<'_>> = lists::addresses(list).map(parse_host).collect::<Option<_>>()?;
     let first = names.first()?;
     let (stateful_set_name, _ordinal) = first.pod?.rsplit_once('-')?;
     let stateful_set = context.stateful_set(first.namespace, stateful_set_name)?;
@@ -193,7 +193,7 @@ fn address_problem<'a>(
         let message = msg!("`{}` is a loopback address, but no name server runs in this Pod", host);
         return Some(AddressProblem::error(message, "use the name of the name server Service"));
     }
-    let name = DnsName::parse(context, server.namespace(), host)?;
+    let name = parse_dns_name(context, server.namespace(), host)?;
     if let Some(problem) = pod_name_problem(context, server, host) {
         let message = msg!("a name server is unreachable: {}", problem.message);
         return Some(AddressProblem { message, ..problem });
@@ -228,7 +228,7 @@ fn may_reach_name_server_on_loopback<'a>(context: &LintContext<'a>, server: &Ser
 fn service_problem(
     context: &LintContext<'_>,
     server: &Server<'_>,
-    name: &DnsName<'_>,
+    name: &ServiceDnsName<'_>,
     service: &Service,
     port: u16,
 ) -> Option<AddressProblem> {
@@ -279,7 +279,7 @@ fn is_joined_name_server(server: &Server<'_>, host: &str) -> bool {
 fn missing_service_problem<'a>(
     context: &LintContext<'a>,
     server: &Server<'a>,
-    name: &DnsName<'_>,
+    name: &ServiceDnsName<'_>,
     host: &str,
 ) -> Option<AddressProblem> {
     if is_joined_name_server(server, host) {

@@ -5,8 +5,8 @@
 
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::discovery::is_rendered_by_rmq;
-use crate::analysis::lint::kind::{SECRET_KEY_VARIABLE, is_acl_file};
 use crate::analysis::lint::settings::has_placeholder;
+use crate::analysis::load::kind::{SECRET_KEY_VARIABLE, is_acl_file};
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Cluster, ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};

@@ -7,6 +7,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::model::{Group, Member, Model, ModelSource};
 use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
+use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
 
@@ -45,13 +46,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns true if `peers` lists every known replica and at least one other peer, which another file may define.
 fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
-    let ids: Vec<&str> = peers.split(';').filter_map(|peer| Some(peer.trim().split_once('-')?.0)).collect();
+    let ids: Vec<&str> = lists::peers(peers).map(|(id, _)| id).collect();
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
 }
 
 /// Returns the first mismatch between the replicas in `members` and `peers`, a list of `ID-HOST:PORT` entries.
 fn peer_list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Message)> {
-    let peers: Vec<&str> = peers.split(';').map(str::trim).collect();
+    let peers: Vec<&str> = lists::entries(peers).collect();
     if peers.len() != members.len() {
         return Some((Severity::Error, msg!("expected {} peers, found {}", members.len(), peers.len())));
     }

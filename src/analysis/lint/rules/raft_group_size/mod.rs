@@ -7,10 +7,11 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, ModelCheck, Rule};
-use crate::analysis::lint::shared::raft::{peer_list, split_peers};
+use crate::analysis::lint::shared::raft::peer_list;
 use crate::cluster::Fact;
 use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::rocketmq::lists;
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
@@ -51,7 +52,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn may_have_more_peers(brokers: &Brokers) -> bool {
     let Ok(config) = &brokers.config else { return true };
     let peers =
-        config.iter().find(|entry| entry.key.value == "dLegerPeers").map(|entry| entry.value.split(';').count());
+        config.iter().find(|entry| entry.key.value == "dLegerPeers").map(|entry| lists::entries(&entry.value).count());
     let replicas = brokers.replicas.as_ref().map_or(1, |replicas| **replicas);
     peers.is_some_and(|peers| peers > usize::try_from(replicas).unwrap_or(usize::MAX))
 }
@@ -110,7 +111,7 @@ fn check_controller_count(source: ModelSource, count: &Fact<u32>) -> Option<Diag
 fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut reported_lists = BTreeSet::new();
     let peer_lists = context.unreferenced_configs().filter_map(peer_list);
-    let with_two_peers = peer_lists.filter(|(_, peers)| split_peers(peers).count() == 2);
+    let with_two_peers = peer_lists.filter(|(_, peers)| lists::peers(&peers.value).count() == 2);
     for (_, peers) in with_two_peers {
         if !reported_lists.insert(peers.value.as_str()) {
             continue;

@@ -6,9 +6,10 @@ use super::{Check, LintContext, Rule, Server, ServerConfig, Suppression, broker_
 use crate::analysis::discovery::Config;
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::raft::{peer_list, split_peers};
+use crate::analysis::lint::shared::raft::peer_list;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 414, name: "raft-id" };
 
@@ -33,7 +34,7 @@ fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
     }
     let (id_key, peers) = peer_list(config)?;
     let id = config.get(id_key)?;
-    let is_listed = split_peers(peers).any(|(peer_id, _)| peer_id == id.value.trim());
+    let is_listed = lists::peers(&peers.value).any(|(peer_id, _)| peer_id == id.value.trim());
     if is_listed || has_placeholder(&id.value) {
         return None;
     }
@@ -44,7 +45,7 @@ fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
 fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
     let (_id_key, peers) = peer_list(config)?;
     let mut seen_addresses = BTreeSet::new();
-    let (_id, address) = split_peers(peers).find(|(_, address)| !seen_addresses.insert(*address))?;
+    let (_id, address) = lists::peers(&peers.value).find(|(_, address)| !seen_addresses.insert(*address))?;
     let message = msg!("two Raft peers have the same address `{}`, so one is unreachable", address);
     Some(peers.value.error(CODE, message).help("use a unique address for each peer"))
 }
@@ -64,7 +65,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         return None;
     }
     let (_, peers) = peer_list(&server.config)?;
-    let (listed, count) = (split_peers(peers).count(), server.workload.count());
+    let (listed, count) = (lists::peers(&peers.value).count(), server.workload.count());
     let message = msg!("the peer list has only {} of {} replicas: the others exit at startup", listed, count);
     (listed < count as usize)
         .then(|| peers.value.error(CODE, message).help("list every replica in the form `n0-HOST:PORT`"))

@@ -8,6 +8,7 @@ use crate::analysis::status::snapshot::{Broker, Registration};
 use crate::analysis::status::topology::Topology;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::rocketmq::lists;
 
 pub(super) const CODE: Code = Code { number: 805, name: "name-servers-disagree" };
 
@@ -98,6 +99,6 @@ fn check_routes(
 
 /// Returns true if the broker's `namesrvAddr` names some of `all_servers`, but not `server`.
 fn uses_only_other_name_servers(broker: &Broker, server: &str, all_servers: &BTreeSet<&str>) -> bool {
-    let configured = || broker.setting("namesrvAddr").unwrap_or_default().split(';').map(str::trim);
+    let configured = || lists::addresses(broker.setting("namesrvAddr").unwrap_or_default());
     configured().any(|address| all_servers.contains(address)) && configured().all(|address| address != server)
 }

@@ -1,0 +1,186 @@
+//! Keeps older user patches and extra volumes working.
+//!
+//! They were written before `rmq` replaced its shell scripts with a Java agent.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::agent_command;
+use crate::cluster::naming::{
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, SCRIPTS_VOLUME,
+};
+use crate::k8s::view::POD_SPEC_PATH;
+use crate::yaml::{FieldPath, Node, Value};
+
+/// The leading `args` of the proxy container in earlier `rmq` releases, which started the proxy through `bash`.
+const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
+
+/// Returns `object` with only its metadata replaced by that of `patched`.
+///
+/// The data of the agent's ConfigMap must not be patched, because the ConfigMap's name is a hash of that data.
+pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node {
+    let Some(patched_metadata) = patched.and_then(|patched| patched.get("metadata")) else { return object };
+    if let Some(metadata) = object.at_mut(&FieldPath::from(["metadata"])) {
+        metadata.clone_from(patched_metadata);
+    }
+    object
+}
+
+/// Returns the paths of the jars, volumes, mounts and JVM options that `original` needs and `patched` lacks.
+pub(super) fn missing_parts(original: &Node, patched: &Node) -> Vec<String> {
+    let mut missing = Vec::new();
+    for (field, file) in
+        [("binaryData", AGENT_JAR), ("binaryData", ACL_PROVIDER_JAR), ("data", "probe.sh"), ("data", "run.sh")]
+    {
+        let path = FieldPath::from([field, file]);
+        if original.at(&path).is_some() && patched.at(&path).and_then(Node::as_str).is_none_or(str::is_empty) {
+            missing.push(format!("{field}[{file}]"));
+        }
+    }
+    let path = FieldPath::from(POD_SPEC_PATH);
+    let (Some(original), Some(patched)) = (original.at(&path), patched.at(&path)) else { return missing };
+    let volumes = own_volumes(original);
+    for volume in &volumes {
+        if find_by_name(patched.items("volumes"), volume).is_none_or(|kept| kept.get("configMap").is_none()) {
+            missing.push(format!("volumes[{}]", name(volume).unwrap_or_default()));
+        }
+    }
+    for list in ["initContainers", "containers"] {
+        for new in patched.items(list) {
+            let Some(old) = find_by_name(original.items(list), new) else { continue };
+            let container = format!("{list}[{}]", name(new).unwrap_or_default());
+            for volume in volumes.iter().filter(|volume| name(volume) != Some(SCRIPTS_VOLUME)) {
+                if find_by_name(old.items("volumeMounts"), volume).is_some()
+                    && find_by_name(new.items("volumeMounts"), volume).is_none()
+                {
+                    missing.push(format!("{container}.volumeMounts[{}]", name(volume).unwrap_or_default()));
+                }
+            }
+            if loads_agent(old) && !loads_agent(new) {
+                missing.push(format!("{container}.args[-javaagent]"));
+            }
+        }
+    }
+    missing
+}
+
+/// Returns true if the agent's JVM option is in a container's command line or environment.
+fn loads_agent(container: &Node) -> bool {
+    let variables = container.items("env").iter().filter_map(|variable| variable.get("value"));
+    let texts = container.items("command").iter().chain(container.items("args")).chain(variables);
+    texts.filter_map(Node::as_str).flat_map(str::split_whitespace).any(|word| agent_command::jvm_option(word).is_some())
+}
+
+/// Returns the volumes with the toolbox's scripts and with jars.
+fn own_volumes(pod_spec: &Node) -> Vec<&Node> {
+    let all = pod_spec.items("volumes");
+    let mut own = Vec::from_iter(all.iter().find(|volume| name(volume) == Some(SCRIPTS_VOLUME)));
+    for prefix in [AGENT_VOLUME, ACL_PROVIDER_VOLUME] {
+        // These volumes follow the user's, which can have the same prefix.
+        own.extend(all.iter().rfind(|volume| name(volume).is_some_and(|name| name.starts_with(prefix))));
+    }
+    own.retain(|volume| volume.get("configMap").is_some());
+    own
+}
+
+/// Restores the volumes and mounts of the agent and the ACL provider, and the agent's JVM option, in `patched`.
+/// A patch drops them if it replaces the whole list that contains them.
+pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
+    let path = FieldPath::from(POD_SPEC_PATH);
+    let Some(original_spec) = original.at(&path) else { return };
+    let Some(patched_spec) = patched.at_mut(&path) else { return };
+    for volume in own_volumes(original_spec) {
+        if name(volume) == Some(SCRIPTS_VOLUME) {
+            // Without this volume, the API server would reject the mounts of the toolbox's scripts.
+            append_if_missing(patched_spec, "volumes", volume);
+        } else {
+            restore_volume(original_spec, patched_spec, volume);
+        }
+    }
+}
+
+fn restore_volume(original_spec: &Node, patched_spec: &mut Node, volume: &Node) {
+    append_if_missing(patched_spec, "volumes", volume);
+    for list in ["initContainers", "containers"] {
+        for container in items_mut(patched_spec, list).into_iter().flatten() {
+            let Some(old) = find_by_name(original_spec.items(list), container) else { continue };
+            if let Some(mount) = find_by_name(old.items("volumeMounts"), volume) {
+                append_if_missing(container, "volumeMounts", mount);
+            }
+            restore_jvm_option(old, container);
+        }
+    }
+}
+
+/// Returns the item that has the same `name` as `namesake`.
+fn find_by_name<'a>(items: &'a [Node], namesake: &Node) -> Option<&'a Node> {
+    items.iter().find(|item| name(item) == name(namesake))
+}
+
+/// Copies the agent's JVM option from the container `original` to `patched`, if `patched` runs `java` and lacks it.
+/// Also removes `LEGACY_PROXY_ARGS` from the start of the arguments.
+fn restore_jvm_option(original: &Node, patched: &mut Node) {
+    let is_option = |argument: &&Node| argument.as_str().and_then(agent_command::jvm_option).is_some();
+    let Some(option) = original.items("args").iter().find(is_option) else { return };
+    let runs_java = patched.items("command").iter().map(Node::as_str).eq([Some("java")]);
+    if !runs_java || loads_agent(patched) {
+        return;
+    }
+    let Some(arguments) = items_mut(patched, "args") else { return };
+    let starts_with_legacy_args =
+        arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some));
+    if starts_with_legacy_args {
+        arguments.drain(..LEGACY_PROXY_ARGS.len());
+    }
+    arguments.insert(0, option.clone());
+}
+
+/// Returns true if a volume refers to a ConfigMap by one of `former_names`, the names from earlier `rmq` releases.
+pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
+    let projected =
+        volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
+    let config_maps = volumes.iter().chain(projected).filter_map(|source| source.get("configMap"));
+    config_maps.filter_map(name).any(|config_map_name| former_names.contains(config_map_name))
+}
+
+/// Replaces each of `former_names` in the volumes of a workload with the ConfigMap's current name.
+pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeSet<String>) {
+    let Some(pod_spec) = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)) else { return };
+    let Some(volumes) = items_mut(pod_spec, "volumes") else { return };
+    for volume in volumes {
+        update_config_map_name(volume, former_names);
+        let Some(projected) = volume.at_mut(&FieldPath::from(["projected"])) else { continue };
+        for source in items_mut(projected, "sources").into_iter().flatten() {
+            update_config_map_name(source, former_names);
+        }
+    }
+}
+
+/// Updates `configMap.name` of a volume or of a projected volume source, if it is one of `former_names`.
+fn update_config_map_name(source: &mut Node, former_names: &BTreeSet<String>) {
+    if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
+        && former_names.contains(name)
+    {
+        name.push_str(CONFIG_MAP_V2_SUFFIX);
+    }
+}
+
+/// Appends `item` to the existing list `parent[key]`, unless the list has an item with the same `name`.
+fn append_if_missing(parent: &mut Node, key: &str, item: &Node) {
+    let Some(items) = items_mut(parent, key) else { return };
+    if find_by_name(items, item).is_none() {
+        items.push(item.clone());
+    }
+}
+
+/// Returns the `name` field of a container, volume, volume mount or ConfigMap reference.
+fn name(node: &Node) -> Option<&str> {
+    node.get("name")?.as_str()
+}
+
+/// Returns the list `parent[key]`, or `None` if that field is missing or is not a list.
+fn items_mut<'a>(parent: &'a mut Node, key: &str) -> Option<&'a mut Vec<Node>> {
+    match &mut parent.at_mut(&FieldPath::root().key(key))?.value {
+        Value::Sequence(items) => Some(items),
+        _ => None,
+    }
+}
