@@ -245,7 +245,9 @@ fn local_link_targets(text: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn documented_commands_succeed() {
-    for (page, min_count) in [("README.md", 1), (GETTING_STARTED, 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
+    for (page, min_count) in
+        [("README.md", 1), (GETTING_STARTED, 5), ("docs/commands.md", 5), ("docs/plan.md", 2), ("docs/clients.md", 1)]
+    {
         let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
         let _ = std::fs::remove_dir_all(&dir);
         std::fs::create_dir_all(dir.join("examples")).unwrap();

@@ -230,3 +230,23 @@ fn a_cut_value_or_a_wrong_file_is_not_printed() {
         assert!(text.contains(cause) && !text.contains("MARKER"), "{text}");
     }
 }
+
+#[test]
+fn a_trailing_semicolon_adds_no_raft_peer() {
+    let (_, manifests, _) = run("render -f a.yaml", [include_str!("../examples/three-nodes.yaml"), ""]);
+    let peers = manifests.lines().find(|line| line.contains("dLegerPeers=")).unwrap();
+    let with_semicolon = manifests.replace(peers, &format!("{peers};"));
+    for command in ["lint --message-format concise a.yaml", "survives -f a.yaml"] {
+        assert_eq!(output(command, &with_semicolon), output(command, &manifests));
+    }
+    assert_says("lint a.yaml", &manifests.replace(peers, &peers.replacen(';', ";;", 1)), "RMQ402");
+}
+
+#[test]
+fn only_service_names_count_as_cluster_dns_names() {
+    let advertising = |host| include_str!("data/lint/healthy.yaml").replace("brokerId=0", &format!("brokerIP1={host}"));
+    for (host, is_internal) in [("a.mq.svc.corp", true), ("a.svc.example.com", false), ("a.b.svcs.example", false)] {
+        let (_, plan, _) = run("plan a.yaml b.yaml", [&advertising("192.0.2.1"), &advertising(host)]);
+        assert_eq!(plan.contains("only the cluster DNS resolves"), is_internal, "{host}: {plan}");
+    }
+}

@@ -109,7 +109,10 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
         [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"]
     {
         let (code, text) = run_survives(values, "");
-        assert!(code == 1 && text.contains("anti-affinity, so treated as down: rocketmq-broker-2."), "{text}");
+        assert!(
+            code == 1 && text.contains("anti-affinity or zone spread, so treated as down: rocketmq-broker-2."),
+            "{text}"
+        );
     }
 }
 

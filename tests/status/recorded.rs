@@ -15,6 +15,7 @@ const FAULTY_CONSUMERS: Findings =
 /// Each snapshot with its verdict and its findings.
 const CASES: &[(&str, Health, Findings)] = &[
     ("healthy-controller-5.5.0", Health::Healthy, &[]),
+    ("healthy-every-consumer", Health::Healthy, &[]),
     ("healthy-4.9.7", Health::Healthy, &[]),
     ("healthy-dledger-4.9.7", Health::Healthy, &[]),
     ("master-killed-4.9.7", Health::Problem, &[(801, "has no master")]),
@@ -42,6 +43,22 @@ fn producers_are_not_reported_as_working_while_the_master_awaits_a_frozen_replic
     let verdict = |name| report(&recorded(name)).lines().next().unwrap().to_owned();
     assert!(verdict("replica-and-client-frozen").starts_with("Degraded: producers may be affected."));
     assert_eq!(verdict("master-killed"), "Degraded: producers can send, but one more broker failure stops them.");
+}
+
+#[test]
+fn real_incidents_get_their_verdict_and_cause() {
+    for (name, verdict, number) in [
+        ("grpc-consumer-stuck", "Degraded: producers can send. One consumer group has a problem.", 810),
+        ("messages-failing", "Degraded: producers can send. One consumer group has a problem.", 812),
+        ("master-on-empty-volume", "A master has lost messages: keep its replica's volume.", 803),
+        ("disk-hung", "Unavailable: producers cannot send.", 801),
+        ("proxy-down", "Degraded: producers may be affected.", 815),
+    ] {
+        let (status, report) = (assess(&recorded(name)), report(&recorded(name)));
+        assert_eq!(status.health, Health::Problem, "{name}");
+        assert!(report.lines().next().unwrap().ends_with(verdict), "{name}:\n{report}");
+        assert_eq!(status.findings.iter().next().unwrap().code.number, number, "{name}:\n{report}");
+    }
 }
 
 #[test]

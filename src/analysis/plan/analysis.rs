@@ -33,7 +33,7 @@ pub(super) struct Analysis {
     group_by_pod_key: BTreeMap<String, usize>,
     /// The index in `groups` by Pod name alone, because the old or the new manifests may omit the namespace.
     group_by_pod_name: BTreeMap<String, usize>,
-    /// True if the cluster matches the configuration used for the failover benchmark in docs/modes.md.
+    /// True if the cluster matches the configuration used for the failover benchmark in docs/measurements.md.
     pub(super) is_measured: bool,
     /// The number of RocketMQ Dashboard instances that have login disabled.
     pub(super) dashboards_without_login: usize,

@@ -1,4 +1,4 @@
-//! Measures how long producers pause after each kind of master failure. docs/modes.md reports these numbers.
+//! Measures how long producers pause after each kind of master failure. docs/measurements.md has the numbers.
 
 use std::time::Duration;
 

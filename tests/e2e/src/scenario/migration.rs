@@ -123,7 +123,7 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
     migration.guide.run_steps(&["values", "join", "import", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
-    let new = migration.guide.render_release(&["values.yaml", "old.yaml"])?;
+    let new = migration.guide.render_release(&["new.yaml", "old.yaml"])?;
     let (_, master) = faults::await_master(&new, BROKER_GROUP)?;
     log_progress("kill -9 of the new master");
     faults::kill_and_await_restart(&new, &master)?;
