@@ -51,6 +51,7 @@ fn real_incidents_get_their_verdict_and_cause() {
         ("grpc-consumer-stuck", "Degraded: producers can send. One consumer group has a problem.", 810),
         ("messages-failing", "Degraded: producers can send. One consumer group has a problem.", 812),
         ("master-on-empty-volume", "A master has lost messages: keep its replica's volume.", 803),
+        ("slow-consumer-near-deletion", "Unconsumed messages are at risk of deletion.", 813),
         ("disk-hung", "Unavailable: producers cannot send.", 801),
         ("proxy-down", "Degraded: producers may be affected.", 815),
     ] {

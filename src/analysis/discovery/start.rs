@@ -353,7 +353,7 @@ mod tests {
             ("mqbroker -c", None),
         ] {
             let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
-            assert_eq!(parse_program(&words).unwrap().config_path(), want, "{command}");
+            assert_eq!(parse_sole_command(&words).unwrap().config_path(), want, "{command}");
         }
     }
 

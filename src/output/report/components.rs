@@ -84,8 +84,7 @@ pub(super) fn evidence_text(
         let line = positions.get(item).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
         translator.message(&item.text) + &line.unwrap_or_default()
     };
-    // Without an argument the `{}` is dropped, which leaves the translated comma.
-    let separator = translator.format(", {}", &[]);
+    let separator = translator.format(", {}", &[""]);
     evidence.iter().map(format_item).collect::<Vec<_>>().join(&separator)
 }
 

@@ -795,7 +795,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "195cd855820474576ba55c4f40412d402d15bd3cf868b817c4078a3c0db0cf78"
+  # SHA-256: "0099c50ec1935319b57c55fe3eb48a5bcaff36f5c624b1e6bbd67f3616ebeb84"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
