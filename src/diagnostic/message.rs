@@ -17,8 +17,6 @@ pub struct Message {
     /// The English template with `{}` placeholders; `None` if the message was created from plain text.
     template: Option<&'static str>,
     args: Box<[MessageArg]>,
-    /// The index of the first quoted argument.
-    subject: Option<u8>,
 }
 
 /// The argument for one placeholder of a message.
@@ -36,7 +34,7 @@ const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
     pub fn new(template: &'static str, mut arguments: Vec<MessageArg>) -> Self {
-        let (mut english, mut subject) = (String::new(), None);
+        let mut english = String::new();
         super::template::walk(template, &mut |text, index| {
             english += text;
             let Some(argument) = index.and_then(|index| arguments.get_mut(index)) else { return };
@@ -45,7 +43,6 @@ impl Message {
                 && english.matches('`').count() % 2 == 1
             {
                 *text = hide(text, TextKind::Value);
-                subject = subject.or(index.and_then(|index| u8::try_from(index).ok()));
             }
             english += argument.english();
         });
@@ -53,7 +50,7 @@ impl Message {
         // that finds a secret, drop the template and arguments, so that translation cannot leak the secret.
         let masked = hide_in_quotes(&english);
         if masked == english {
-            Self { english: english.into(), template: Some(template), args: arguments.into(), subject }
+            Self { english: english.into(), template: Some(template), args: arguments.into() }
         } else {
             masked.into()
         }
@@ -74,9 +71,15 @@ impl Message {
         self.template.unwrap_or(&self.english)
     }
 
-    /// Returns the name that the message is about, such as a config key. Without one, returns the template.
+    /// Returns the first quoted argument, such as a config key. Without one, returns the template.
     pub(crate) fn subject(&self) -> &str {
-        self.subject.and_then(|index| self.args.get(usize::from(index))).map_or(self.template(), MessageArg::english)
+        let mut subject = None;
+        super::template::walk(self.template(), &mut |text, index| {
+            if subject.is_none() && text.ends_with('`') {
+                subject = index.and_then(|index| self.args.get(index));
+            }
+        });
+        subject.map_or(self.template(), MessageArg::english)
     }
 
     /// Returns the formatted English text.
@@ -134,7 +137,7 @@ impl Serialize for Message {
 
 impl From<String> for Message {
     fn from(text: String) -> Self {
-        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default(), subject: None }
+        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default() }
     }
 }
 

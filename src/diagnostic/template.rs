@@ -16,7 +16,7 @@ pub(crate) fn walk(template: &str, write: &mut dyn FnMut(&str, Option<usize>)) {
 pub(crate) fn fill(template: &str, args: &[&str]) -> String {
     let mut filled = String::new();
     walk(template, &mut |text, index| {
-        filled.extend([text, index.map_or("", |index| args.get(index).unwrap_or(&"{}"))])
+        filled.extend([text, index.map_or("", |index| args.get(index).unwrap_or(&"{}"))]);
     });
     filled
 }

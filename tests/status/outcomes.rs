@@ -33,7 +33,7 @@ fn a_moving_backlog_is_judged_by_its_age_and_trend() {
     assert_check(&behind(50 * 3600, 500), 813, Passed, "warning[RMQ811]");
     assert_check(&behind(70 * 3600, 500), 813, Failed, "near deletion");
     let retries = mutated(&behind(1800, 500), |snapshot| {
-        snapshot["consumerGroups"][0]["queues"][0]["topic"] = "%RETRY%shipping".into()
+        snapshot["consumerGroups"][0]["queues"][0]["topic"] = "%RETRY%shipping".into();
     });
     assert_check(&retries, 812, Failed, "the oldest is 30 min old");
 }

@@ -29,7 +29,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
             }
             let old = Server::new(&comparison.old.inventory, component, workload, ordinal);
             let new = Server::new(&comparison.new.inventory, new_component, new_workload, ordinal);
-            let route = ServiceRoute { comparison, service, old, new, is_rejected };
+            let route = ServiceRoute { service, old, new, comparison, is_rejected };
             if let Some(effect) = route.find_breakage() {
                 transition.broken_services.insert(service.place.document);
                 collector.add(Rank::Direct, &label("Service", &service.identity.name), effect);

@@ -54,7 +54,7 @@ impl<'a> Validator<'a> {
             self.check_entries(node, |validator, entry| match field_type(fields, &entry.key) {
                 Some(type_name) => validator.check_node(&entry.value, type_name),
                 None if comma::is_cut_off(node, entry) => {
-                    validator.diagnostics.push(comma::error(code::UNKNOWN_FIELD, entry))
+                    validator.diagnostics.push(comma::error(code::UNKNOWN_FIELD, entry));
                 }
                 None => validator.report_unknown_field(entry, fields),
             });

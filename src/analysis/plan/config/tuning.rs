@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::ChangedSetting;
+use crate::analysis::discovery::DiscoveredComponent;
 use crate::analysis::plan::comparison::ObjectVersion;
 use crate::analysis::plan::verdict::{Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::Context;
@@ -66,7 +67,8 @@ pub(super) fn assess_buffers(context: &Context<'_>, setting: &ChangedSetting<'_>
 
 /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each thread that stores messages.
 fn buffer_bytes(resource: &ObjectVersion<'_>) -> u64 {
-    let files = resource.component(Role::Broker).map(|broker| broker.config_files_or_templates()).unwrap_or_default();
+    let files =
+        resource.component(Role::Broker).map(DiscoveredComponent::config_files_or_templates).unwrap_or_default();
     let number = |key: &str| {
         files
             .iter()

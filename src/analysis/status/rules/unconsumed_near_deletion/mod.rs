@@ -28,7 +28,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             match lifetime.map(|lifetime| (lifetime, queue.wait(topology, lifetime / 5 * 4))) {
                 None | Some((_, Wait::Unknown)) => is_unknown = true,
                 Some((lifetime, Wait::Long(age))) if worst.is_none_or(|(other, ..)| age > other) => {
-                    worst = Some((age, lifetime, queue))
+                    worst = Some((age, lifetime, queue));
                 }
                 Some(_) => {}
             }
