@@ -10,7 +10,7 @@ pub(crate) mod rendered;
 use std::collections::BTreeSet;
 
 use self::kind::SkippedFile;
-use super::discovery::{ConfigText, Finder, Inventory, Workload};
+use super::discovery::{ConfigText, DetailLevel, Finder, Inventory, Workload};
 use super::status;
 use crate::cluster::{Fact, Role};
 use crate::collect::CollectOrdered;
@@ -178,7 +178,7 @@ impl<'a> LoadedInput<'a> {
         // Discard the result of an earlier run, including its generated ConfigMap.
         self.inventory = Inventory::default();
         self.trees.truncate(self.documents.len());
-        let mut finder = Finder::default();
+        let mut finder = Finder::with_detail(DetailLevel::Analysis);
         for item in &self.items {
             if let InputItem::Manifest(index) = *item
                 && let Some((document, tree)) = self.documents.get(index).zip(self.trees.get(index))

@@ -37,6 +37,7 @@ pub fn read(text: &str) -> Vec<Entry> {
         line += count_line_endings(text.get(start..next_start).unwrap_or_default());
         start = next_start;
     }
+    entries.shrink_to_fit();
     entries
 }
 
