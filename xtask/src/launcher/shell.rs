@@ -126,7 +126,7 @@ impl Fixture {
         for new in [&dir, &outside, &dir.join("conf"), &dir.join("closed"), &dir.join("old")] {
             fs::create_dir_all(new)?;
         }
-        let files: [(&str, &[u8]); 13] = [
+        let files: [(&str, &[u8]); 14] = [
             ("values.yaml", b"clusterName: fromFile\n"),
             ("conf/site.yaml", b"broker: {groups: 2}\n"),
             ("../outside/far.yaml", b"clusterName: farAway\n"),
@@ -134,6 +134,7 @@ impl Fixture {
             ("unreadable.yaml", b"{}"),
             ("old/Service-mq-console.yaml", b"# written by hand\n"),
             ("latin.yaml", b"clusterName: \xe9\n"),
+            ("latin-hosts", b"127.0.0.1 localhost # caf\xe9\n"),
             (
                 "stream.yaml",
                 b"apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: busybox}]}\n",
