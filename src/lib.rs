@@ -64,6 +64,7 @@ pub mod yaml;
 mod collect;
 #[cfg(not(test))]
 mod compat;
+mod embedded;
 mod macros;
 
 #[doc(inline)]

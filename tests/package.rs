@@ -24,8 +24,11 @@ fn the_package_has_every_embedded_file_and_no_tests() {
         // Each of these pieces starts with the path of an embedded file.
         let text_includes = non_test_code.split("include_str!(\"").skip(1);
         let byte_includes = non_test_code.split("include_bytes!(\"").skip(1);
-        for rest in text_includes.chain(byte_includes) {
-            let file = source.with_file_name(rest.split('"').next().unwrap()).canonicalize().unwrap();
+        let included = text_includes.chain(byte_includes).map(|rest| (source.parent().unwrap(), rest));
+        let embedded = non_test_code.split("embed!(\"").skip(1).map(|rest| (root, rest));
+        for (directory, rest) in included.chain(embedded) {
+            let path = rest.split("\")").next().unwrap().replace("\", $number, \"", "201");
+            let file = directory.join(path).canonicalize().unwrap();
             assert!(packaged.contains(&file), "{} is not in the package", file.display());
             embedded_files += 1;
         }

@@ -2,10 +2,11 @@
 //!
 //! The page is the only table: the first line of each section lists its error texts in backticks.
 
+use crate::embedded::{EmbeddedText, embed};
 use crate::i18n::Language;
 
 /// The client errors page in English and in Chinese.
-const PAGES: [&str; 2] = [include_str!("../../docs/client-errors.md"), include_str!("../../docs/zh/client-errors.md")];
+const PAGES: [EmbeddedText; 2] = [embed!("docs/client-errors.md"), embed!("docs/zh/client-errors.md")];
 
 /// Returns the section for an error message, or for a whole log line that contains one.
 ///
@@ -27,7 +28,7 @@ fn best_section(error: &str, language: Language) -> Option<String> {
 
 /// Returns the `##` sections of the client errors page, each starting with the text of its heading.
 fn sections(language: Language) -> impl Iterator<Item = &'static str> {
-    let [english, chinese] = PAGES;
+    let [english, chinese] = PAGES.map(EmbeddedText::text);
     language.pick(english, chinese).split("\n## ").skip(1)
 }
 

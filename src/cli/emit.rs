@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use crate::collect;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
@@ -175,7 +176,7 @@ fn truncate(diagnostics: Diagnostics) -> Diagnostics {
         return diagnostics;
     }
     let mut kept: Vec<Diagnostic> = diagnostics.iter().cloned().collect();
-    kept.sort_by_key(|diagnostic| Reverse(diagnostic.severity));
+    collect::sort_by_key(&mut kept, |diagnostic| Reverse(diagnostic.severity));
     kept.truncate(MAX_PRINTED_DIAGNOSTICS);
     kept.into_iter().chain([omitted_findings_note(total - MAX_PRINTED_DIAGNOSTICS)]).collect()
 }

@@ -2,6 +2,7 @@
 
 use crate::analysis::lint;
 use crate::diagnostic::code;
+use crate::embedded::{EmbeddedText, embed};
 use crate::i18n::Language;
 use crate::i18n::chinese;
 
@@ -9,10 +10,10 @@ use crate::i18n::chinese;
 macro_rules! pages {
     ($($number:literal)+) => {
         /// Each entry is (code number, English page, Chinese page).
-        const PAGES: &[(u16, &str, &str)] = &[$((
+        const PAGES: &[(u16, EmbeddedText, EmbeddedText)] = &[$((
             $number,
-            include_str!(concat!("../../docs/rules/RMQ", $number, ".md")),
-            include_str!(concat!("../../docs/zh/rules/RMQ", $number, ".md")),
+            embed!("docs/rules/RMQ", $number, ".md"),
+            embed!("docs/zh/rules/RMQ", $number, ".md"),
         )),+];
     };
 }
@@ -25,7 +26,7 @@ pages! {
 }
 
 /// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
-const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
+const LINT_PAGES: [EmbeddedText; 2] = [embed!("docs/lint.md"), embed!("docs/zh/lint.md")];
 
 /// Returns the documentation of a diagnostic code or lint rule name, or `None` if `name` is neither.
 ///
@@ -34,9 +35,9 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     let code = lint::find_code(name)?;
     let (heading, number) = (code.to_string(), code.number);
     if let Some((_, english, chinese)) = PAGES.iter().find(|(page_number, ..)| *page_number == number) {
-        return Some(language.pick(english, chinese).to_owned());
+        return Some(language.pick(english.text(), chinese.text()).to_owned());
     }
-    let [english, chinese] = LINT_PAGES;
+    let [english, chinese] = LINT_PAGES.map(EmbeddedText::text);
     let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&heading));
     if let Some(section) = section {
         return Some(format!("{}\n", section.trim_end()));

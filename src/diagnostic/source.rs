@@ -46,14 +46,9 @@ pub struct Location {
 }
 
 /// Returns the indexes that would sort `keys` (a stable argsort).
-///
-/// Prefer this function to sorting other types directly: each instantiation of `sort` adds 3 to 6 kB to the WebAssembly
-/// modules.
 pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
-    // Appending the index to each key breaks ties, which makes the unstable sort stable.
-    let mut indexed_keys: Vec<[usize; 4]> = keys.enumerate().map(|(index, [a, b, c])| [a, b, c, index]).collect();
-    indexed_keys.sort_unstable();
-    indexed_keys.into_iter().map(|[.., index]| index).collect()
+    let keys: Vec<[usize; 3]> = keys.collect();
+    crate::collect::sorted_positions(keys.len(), &|left, right| keys[left].cmp(&keys[right]))
 }
 
 /// A 1-based line and column. The column counts characters.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::positions::Positions;
+use crate::collect;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::i18n::chinese;
@@ -39,7 +40,7 @@ pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
             None => groups.push(Group { first: finding, others: Vec::new() }),
         }
     }
-    groups.sort_by_key(|Group { first, .. }| {
+    collect::sort_by_key(&mut groups, |Group { first, .. }| {
         let is_storage_or_security = matches!(first.code.number, 600..=799);
         (Reverse(first.severity), Reverse(is_storage_or_security))
     });

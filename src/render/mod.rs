@@ -18,6 +18,7 @@ mod select;
 mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
+use crate::collect;
 pub use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
@@ -220,7 +221,7 @@ impl ObjectRenderer {
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();
-    lines.sort_unstable();
+    collect::sort_by(&mut lines, Ord::cmp);
     digest::hex(lines.join("\n").as_bytes()).chars().take(naming::CONTENT_HASH_LENGTH).collect()
 }
 

@@ -1,5 +1,6 @@
 //! Config files in `ConfigMaps`.
 
+use crate::collect::CollectOrdered;
 use crate::diagnostic::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, OnceLock};
@@ -242,10 +243,10 @@ impl ConfigText {
     /// Returns the distinct keys of the file.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
-            ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
+            ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect_set(),
             ParsedContent::Json(node) => {
                 let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
-                entries.map(|entry| entry.key.as_str()).collect()
+                entries.map(|entry| entry.key.as_str()).collect_set()
             }
         }
     }

@@ -118,7 +118,7 @@ impl RenderedFindings {
     }
 
     fn keys(&self) -> BTreeSet<FindingKey> {
-        self.findings.iter().map(|finding| self.key(finding)).collect()
+        self.findings.iter().map(|finding| self.key(finding)).collect_set()
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
 use super::{Assessment, ChangeNote, Effect, Severity};
+use crate::collect;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
@@ -90,7 +91,7 @@ impl EffectCollector {
     /// Sorts the effects, worst first, and completes the assessment. If the worst effect is a routine restart,
     /// `notable` points to the first effect that is neither routine nor minor, so that the summary shows both.
     pub(super) fn into_assessment(mut self) -> Assessment {
-        self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
+        collect::sort_by_key(&mut self.entries, |entry| (Reverse(entry.effect.severity), entry.rank));
         let is_routine = |entry: &RankedEffect| entry.rank >= Rank::BrokerRollout;
         if self.entries.first().is_some_and(is_routine) {
             let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;

@@ -15,6 +15,7 @@ use super::retention::Traffic;
 use super::state::Status;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
+use crate::collect;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Message};
@@ -150,7 +151,9 @@ impl<'a> Side<'a> {
             }
         })?;
         side.index = (0..side.objects.len()).collect();
-        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
+        collect::sort_by_key(&mut side.index, |index| {
+            side.objects.get(*index).map(|object| sort_key(&object.identity))
+        });
         side.inventory = finder.finish(&mut |number| config_maps.get_mut(number)?.take().map(|tree| *tree));
         Ok(side)
     }

@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
 pub use questions::Answers;
@@ -188,7 +189,11 @@ pub(crate) fn assess(name: &str, text: &str, ignored: &[Code]) -> Result<Status,
         summary: summary::sentences(&topology, health, &production, &outcomes, &checks),
         answers: questions::answer(&topology, &production, &outcomes, &checks),
         consumer_groups: summary::consumer_rows(&topology),
-        proxies: snapshot.proxies.iter().map(|proxy| (format::printable(&proxy.address), proxy.responded)).collect(),
+        proxies: snapshot
+            .proxies
+            .iter()
+            .map(|proxy| (format::printable(&proxy.address), proxy.responded))
+            .collect_map(),
         time: snapshot.time,
         broker_groups: topology.groups.values().map(|group| summary::row(&topology, group)).collect(),
         findings: outcome::findings(&outcomes, ignored),

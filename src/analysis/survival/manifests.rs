@@ -10,6 +10,7 @@ use crate::analysis::discovery::zones::ZoneRuleResolver;
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::Sources;
 use crate::values::ServiceType;
 
@@ -103,7 +104,7 @@ impl<'a> StatusReader<'a> {
         Self {
             inventory,
             pods,
-            unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect(),
+            unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect_set(),
             live_names: BTreeMap::new(),
             seen_pod_names: BTreeSet::new(),
             zone_rules: ZoneRuleResolver::default(),

@@ -6,6 +6,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use crate::collect;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::files::ManifestFile;
@@ -112,6 +113,6 @@ fn stale_manifests(directory: &Path, files: &[ManifestFile]) -> Vec<String> {
     let is_yaml = |name: &String| Path::new(name).extension().is_some_and(|extension| extension == "yaml");
     let others = names.filter(is_yaml).filter(|name| !written.contains(name.as_str()));
     let mut stale: Vec<String> = others.filter(|name| is_rendered_manifest(&directory.join(name))).collect();
-    stale.sort_unstable();
+    collect::sort_by(&mut stale, Ord::cmp);
     stale
 }

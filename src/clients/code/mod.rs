@@ -12,6 +12,7 @@ use super::connectivity::{Answer, Connectivity};
 use crate::cluster::naming;
 use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
+use crate::embedded::EmbeddedText;
 
 pub use languages::ALL;
 use template::Context;
@@ -112,9 +113,9 @@ pub struct File {
 #[derive(Debug)]
 enum FileSource {
     /// A file that is the same for every cluster.
-    Static(&'static str, &'static str),
+    Static(&'static str, EmbeddedText),
     /// A template that is rendered with a [`Context`].
-    Template(&'static str, &'static str),
+    Template(&'static str, EmbeddedText),
 }
 
 /// The topic of a sample client, if the values declare no suitable topic.
@@ -190,8 +191,8 @@ fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result
         advice: troubleshooting_hints(access, reach),
     };
     let render_file = |source: &FileSource| match source {
-        FileSource::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
-        FileSource::Template(name, text) => Ok(File { name, text: template::render(name, text, &context)? }),
+        FileSource::Static(name, text) => Ok(File { name, text: text.text().to_owned() }),
+        FileSource::Template(name, text) => Ok(File { name, text: template::render(name, text.text(), &context)? }),
     };
     language.files.iter().map(render_file).collect()
 }

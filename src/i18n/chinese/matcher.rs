@@ -4,6 +4,7 @@
 //! output, and strings from library users. All other code passes a `Message`.
 
 use super::{TRANSLATION_TABLES, fill_placeholders, parse_entries};
+use crate::embedded::EmbeddedText;
 
 /// The maximum depth to which arguments are matched as nested messages. It keeps user input from overflowing the stack.
 const MAX_DEPTH: usize = 4;
@@ -23,7 +24,7 @@ pub(crate) fn translate_clap(english: &str) -> Option<String> {
 
 /// Translates `english` with the longest matching template in `tables`, and translates its arguments recursively.
 /// `depth` is the number of nesting levels that remain.
-fn translate_by_matching(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
+fn translate_by_matching(tables: &[EmbeddedText], english: &str, depth: usize) -> Option<String> {
     let remaining_depth = depth.checked_sub(1)?;
     let entries = tables.iter().copied().flat_map(parse_entries);
     let matches = entries.filter_map(|(template, chinese)| {

@@ -18,35 +18,37 @@ mod matcher;
 
 use std::sync::LazyLock;
 
+use crate::collect;
 use crate::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg, template};
+use crate::embedded::{EmbeddedText, embed};
 #[cfg(feature = "cli")]
 pub(crate) use matcher::translate_clap;
 pub use matcher::translate_formatted;
 
-const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
+const CLAP_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/clap.txt");
 
 /// The catalogue files whose templates may be matched against text that is already formatted. Each file alternates
 /// English and Chinese lines.
-const TRANSLATION_TABLES: [&str; 6] = [
-    include_str!("diagnostics.txt"),
-    include_str!("cli.txt"),
+const TRANSLATION_TABLES: [EmbeddedText; 6] = [
+    embed!("src/i18n/chinese/diagnostics.txt"),
+    embed!("src/i18n/chinese/cli.txt"),
     CLAP_TRANSLATIONS,
-    include_str!("plan.txt"),
-    include_str!("import.txt"),
-    include_str!("manifest_rules.txt"),
+    embed!("src/i18n/chinese/plan.txt"),
+    embed!("src/i18n/chinese/import.txt"),
+    embed!("src/i18n/chinese/manifest_rules.txt"),
 ];
 
 /// Translations of templates that only join other messages, such as `{}: {}`. They are not in `TRANSLATION_TABLES`,
 /// because the matcher would match them against almost any text.
-const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
+const CONNECTOR_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/connectors.txt");
 
 /// Translations for `rmq status`. They are not in `TRANSLATION_TABLES`, because some are as short as `{} of {}`.
-const STATUS_TRANSLATIONS: &str = include_str!("status.txt");
+const STATUS_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/status.txt");
 
 /// Translations of the diagnostic code descriptions. The web UI never shows these descriptions. A separate constant
 /// lets the linker omit them from its module.
-const CODE_TRANSLATIONS: &str = include_str!("codes.txt");
+const CODE_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/codes.txt");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
@@ -55,7 +57,7 @@ static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         .chain([CONNECTOR_TRANSLATIONS, STATUS_TRANSLATIONS])
         .flat_map(parse_entries)
         .collect();
-    catalogue.sort_unstable();
+    collect::sort_by(&mut catalogue, Ord::cmp);
     catalogue
 });
 
@@ -159,8 +161,8 @@ fn is_ideograph(ch: char) -> bool {
 }
 
 /// Parses a catalogue file into pairs of English template and translation.
-fn parse_entries(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let mut lines = table.lines().filter(|line| !line.is_empty());
+fn parse_entries(table: EmbeddedText) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let mut lines = table.text().lines().filter(|line| !line.is_empty());
     std::iter::from_fn(move || {
         let english = lines.next()?;
         let chinese = lines.next()?;

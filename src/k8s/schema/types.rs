@@ -7,7 +7,9 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-static TYPE_TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(include_str!("types.txt")));
+use crate::embedded::embed;
+
+static TYPE_TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(embed!("src/k8s/schema/types.txt").text()));
 
 /// The name of a field and the name of its type.
 pub(super) type Field = (&'static str, &'static str);

@@ -22,16 +22,17 @@ use serde_json::Value as Json;
 
 use super::patch::parse_without_locations;
 use crate::cluster::Cluster;
+use crate::embedded::{EmbeddedText, embed};
 use crate::yaml::Node;
 use variables::Variables;
 
-const ALERTS: &str = include_str!("../../../templates/monitoring/alerts.yaml");
-const DASHBOARD: &str = include_str!("../../../templates/monitoring/dashboard.json");
+const ALERTS: EmbeddedText = embed!("templates/monitoring/alerts.yaml");
+const DASHBOARD: EmbeddedText = embed!("templates/monitoring/dashboard.json");
 
 /// Returns the template context of each alerting rule.
 pub(super) fn alerts(cluster: &Cluster) -> Vec<Value> {
     let (mut variables, mut alerts) = (Variables::new(cluster), Vec::new());
-    for entry in parse_without_locations(ALERTS).as_ref().and_then(Node::as_sequence).unwrap_or_default() {
+    for entry in parse_without_locations(ALERTS.text()).as_ref().and_then(Node::as_sequence).unwrap_or_default() {
         let per_group = entry.items("forEachGroup");
         if per_group.is_empty() {
             alerts.extend(alert(entry, &variables, ""));
@@ -64,7 +65,7 @@ fn alert(entry: &Node, variables: &Variables, group: &str) -> Option<Value> {
 /// Returns the dashboard as JSON, without the panels that use an undefined variable.
 pub(super) fn dashboard(cluster: &Cluster) -> String {
     let variables = Variables::new(cluster);
-    let mut dashboard: Json = serde_json::from_str(DASHBOARD).unwrap_or_default();
+    let mut dashboard: Json = serde_json::from_str(DASHBOARD.text()).unwrap_or_default();
     for field in dashboard.as_object_mut().into_iter().flat_map(|fields| fields.values_mut()) {
         match field {
             Json::Array(items) => items.retain_mut(|item| expand_strings(item, &variables).is_some()),

@@ -9,6 +9,7 @@ use std::sync::LazyLock;
 use serde::Serialize;
 
 use crate::diagnostic::source::{Sources, Span, sorted_indexes};
+use crate::embedded::embed;
 use crate::render::Rendered;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 
@@ -61,7 +62,7 @@ struct ReasonEntry {
 /// ends with `=` is the start of a config line; any other is a field path.
 static ENTRIES: LazyLock<Vec<ReasonEntry>> = LazyLock::new(|| {
     let (mut entries, mut templates) = (Vec::new(), "");
-    let mut lines = include_str!("reasons.txt").lines();
+    let mut lines = embed!("src/render/rationale/reasons.txt").text().lines();
     while let Some(line) = lines.next() {
         if let Some(selected) = line.strip_prefix("in ") {
             templates = selected;

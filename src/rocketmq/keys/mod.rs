@@ -24,7 +24,7 @@ mod value;
 /// Returns the English and Chinese descriptions of a config key. Only commonly used keys have descriptions.
 pub fn about(key: &str) -> Option<[&'static str; 2]> {
     // After a header comment, the file has three lines per key: the key, the English text and the Chinese text.
-    let mut lines = include_str!("about.txt").lines().skip(1);
+    let mut lines = embed!("src/rocketmq/keys/about.txt").text().lines().skip(1);
     lines.by_ref().find(|line| *line == key)?;
     Some([lines.next()?, lines.next()?])
 }
@@ -34,3 +34,5 @@ pub use entry::{Choices, ConfigClass, DefaultValue, Key, KeyType, VersionRange};
 pub(crate) use renames::find_rename;
 pub use table::{Absence, ConfigFile, Table, TableMatch, for_version, versions_with};
 pub use value::{ValueProblem, check_value};
+
+use crate::embedded::embed;

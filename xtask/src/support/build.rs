@@ -104,7 +104,12 @@ pub fn wasi_module(profile: Profile) -> Result<PathBuf> {
 /// Builds the WebAssembly plugin for Helm 4 and returns its path. Releases use [`Profile::Plugin`] and wasm-opt.
 pub fn helm_wasm_plugin(profile: Profile) -> Result<PathBuf> {
     let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.for_guest() };
-    build(&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], profile)?;
+    let mut args = vec!["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"];
+    // The other profiles share their build of the library with the WASI module.
+    if profile == Profile::Plugin {
+        args.extend(["--features", "rmq/compressed-text"]);
+    }
+    build(&args, profile)?;
     let module = target().join("wasm32-wasip1").join(profile.name()).join("rmq_helm_wasm.wasm");
     if profile != Profile::Plugin {
         return Ok(module);

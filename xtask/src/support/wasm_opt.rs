@@ -35,7 +35,7 @@ impl OptimisationGoal {
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn wasm_opt_flags(self) -> &'static [&'static str] {
         match self {
-            Self::Size => &["-Oz", "--converge", "--const-hoisting", "--reorder-functions"],
+            Self::Size => &["--low-memory-unused", "-Oz", "--converge", "--const-hoisting", "--reorder-functions"],
             Self::CompressedSize => {
                 &["--low-memory-unused", "--flatten", "--rereloop", "-Oz", "--converge", "--reorder-functions-by-name"]
             }

@@ -12,7 +12,9 @@ pub fn check_formatting() -> Result<()> {
 /// Runs clippy on the workspace, and on the WebAssembly builds with their own targets and features.
 pub fn run_clippy() -> Result<()> {
     run_cargo("clippy --workspace --all-targets -- -D warnings")?;
-    run_cargo("clippy --package rmq --package rmq-helm-wasm --target wasm32-wasip1 -- -D warnings")?;
+    run_cargo(
+        "clippy --package rmq --package rmq-helm-wasm --target wasm32-wasip1 -F rmq/compressed-text -- -D warnings",
+    )?;
     // This also covers the library without its default features.
     run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
 }

@@ -8,6 +8,7 @@ use super::summary::{SkipReason, SkippedPaths};
 use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
@@ -25,7 +26,7 @@ pub(super) fn lint(
 ) -> Result<Vec<LintReport>, Diagnostics> {
     let listing = io::search_directory(root)?;
     let chart_dirs = listing.files.iter().chain(&listing.linked_files).filter(|path| is_third_party_chart(path));
-    let chart_dirs = chart_dirs.filter_map(|path| path.parent()).collect();
+    let chart_dirs = chart_dirs.filter_map(|path| path.parent()).collect_set();
     let mut reader =
         DirectoryReader { root, chart_dirs, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
     for path in &listing.files {
@@ -34,7 +35,7 @@ pub(super) fn lint(
     // Record the content of the regular files, so that a symlink to one of them is not linted twice.
     if !listing.linked_files.is_empty() {
         let texts = reader.files.iter().map(|file| session.sources.text(*file));
-        reader.digests = Some(texts.map(digest).collect());
+        reader.digests = Some(texts.map(digest).collect_set());
     }
     for path in &listing.linked_files {
         reader.read(&mut session.sources, path);

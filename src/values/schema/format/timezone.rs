@@ -1,6 +1,7 @@
 //! Names of time zones.
 
 use super::{Format, FormatError};
+use crate::embedded::embed;
 
 /// A time zone ID that Java recognizes.
 ///
@@ -14,7 +15,7 @@ pub const TIMEZONE: Format = Format {
 };
 
 fn check_timezone(text: &str) -> Result<(), FormatError> {
-    if include_str!("timezones.txt").lines().any(|name| name == text) {
+    if embed!("src/values/schema/format/timezones.txt").text().lines().any(|name| name == text) {
         return Ok(());
     }
     Err(match text {

@@ -35,6 +35,14 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     ensure_matches_native(fixture, &helm, &["schema"], minimal)?;
     ensure_matches_native(fixture, &helm, &["init"], minimal)?;
     ensure_matches_native(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
+    // These calls read the text that the release build compresses.
+    ensure_matches_native(fixture, &helm, &["explain", "RMQ401"], minimal)?;
+    ensure_matches_native(
+        fixture,
+        &helm,
+        &["client", "--lang", "go", "--from", "other-namespace", "-f", "-"],
+        minimal,
+    )?;
     for (args, pipeline) in [
         (&["rmq-wasm", "status", "--live"][..], "exec -i deploy/rocketmq-toolbox -- sh | helm rmq-wasm status -"),
         (&["rmq-wasm", "plan", "--live", "values.yaml"], "--show-managed-fields | rmq plan - values.yaml"),
