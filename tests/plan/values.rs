@@ -137,3 +137,16 @@ fn different_clusters_are_not_compared() {
         assert!(try_assess(old, new).unwrap_err().contains("RMQ064"), "{old}");
     }
 }
+
+#[test]
+fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
+    let values = "networkPolicy: {enabled: true, clients: [{namespace: shop}]}\n";
+    let (old, new) = (render(values), render(&format!("{values}broker: {{groups: 2}}")));
+    let assessment = assess(&old, &new);
+    assert!(assessment.not_assessed.is_empty(), "{}", plan_text(&assessment));
+
+    let is_new_policy = |object: &&str| object.contains("kind: NetworkPolicy") && object.contains("broker-g1");
+    let policy = new.split("---\n").find(is_new_policy).unwrap();
+    let edited = apply_replacements(&new, &[(policy, &policy.replace("shop", "other"))]);
+    assert!(!assess(&old, &edited).not_assessed.is_empty());
+}
