@@ -99,6 +99,10 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
             ClientKind::Secured { ca_bundle, .. } | ClientKind::SecuredExternal { ca_bundle, .. } => {
                 vec![java_tls_env_var(&dir, ca_bundle)?]
             }
+            // docs/clients.md recommends this setting.
+            ClientKind::External { .. } if version.starts_with("4.") => {
+                vec![("JAVA_TOOL_OPTIONS".to_owned(), "-Dcom.rocketmq.remoting.client.connect.timeout=1000".to_owned())]
+            }
             _ => Vec::new(),
         },
     };
