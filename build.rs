@@ -1,16 +1,32 @@
-//! With the feature `compressed-text`, writes the archive that src/embedded.rs reads.
+//! Prepares the embedded files: hashes the jars, and with the feature `compressed-text`, compresses the text files.
 
-#[cfg(not(feature = "compressed-text"))]
-fn main() {
-    println!("cargo::rerun-if-changed=build.rs");
+#![expect(clippy::disallowed_methods, reason = "a build script does I/O")]
+
+use std::error::Error;
+use std::fmt::Write as _;
+use std::fs;
+
+use sha2::{Digest, Sha256};
+
+fn main() -> Result<(), Box<dyn Error>> {
+    // In WebAssembly, hashing the jars would be a third of the work of `render`.
+    for (variable, path) in [("AGENT_JAR_SHA256", "agent/rmq-agent.jar"), ("ACL_JAR_SHA256", "agent/rmq-acl.jar")] {
+        let mut hash = String::new();
+        for byte in Sha256::digest(fs::read(path)?) {
+            write!(hash, "{byte:02x}")?;
+        }
+        println!("cargo::rerun-if-changed={path}");
+        println!("cargo::rustc-env={variable}={hash}");
+    }
+    #[cfg(feature = "compressed-text")]
+    write_text_archive()?;
+    Ok(())
 }
 
-/// Writes the archive. Each file's offsets go to the file's own path in `OUT_DIR`, as a Rust expression.
+/// Writes the archive of src/embedded.rs. Each file's offsets go to its own path in `OUT_DIR`, as a Rust expression.
 #[cfg(feature = "compressed-text")]
-#[expect(clippy::disallowed_methods, reason = "a build script does I/O")]
-fn main() -> Result<(), Box<dyn std::error::Error>> {
+fn write_text_archive() -> Result<(), Box<dyn Error>> {
     use std::collections::BTreeSet;
-    use std::fs;
     use std::path::PathBuf;
 
     const PATHS: [&str; 13] = [

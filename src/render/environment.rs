@@ -77,7 +77,6 @@ impl Templates {
         environment.add_filter("present", filters::write_unless_null);
         environment.add_filter("items", filters::write_items);
         environment.add_filter("literal", filters::write_block_scalar);
-        environment.add_filter("wrapped", filters::write_wrapped_base64);
         Ok(Self { environment, compiled: BTreeSet::new() })
     }
 

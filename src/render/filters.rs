@@ -36,22 +36,6 @@ pub(super) fn write_block_scalar(text: &str, key: &str, indent: usize) -> Value 
     Value::from_safe_string(format!("\n{margin}{key}: {}", yaml::write::literal(text, indent + 2)))
 }
 
-/// Writes `key: "text"` for base64 text. The string is wrapped over several lines, each continued with a backslash.
-///
-/// A block scalar would put line breaks into the value. The API server would remove them, and Argo CD would then report
-/// a diff.
-pub(super) fn write_wrapped_base64(text: &str, key: &str, indent: usize) -> Value {
-    const CHARS_PER_LINE: usize = 112;
-    write_on_new_line(|out| {
-        let margin = " ".repeat(indent);
-        out.extend([&margin, &*yaml::write::scalar(key), ": \""]);
-        for line in text.as_bytes().chunks(CHARS_PER_LINE) {
-            out.extend(["\\\n  ", &margin, str::from_utf8(line).unwrap_or_default()]);
-        }
-        out.push('"');
-    })
-}
-
 /// Returns the number of items in a list or mapping.
 fn item_count(node: &Node) -> Option<usize> {
     node.as_sequence().map(<[Node]>::len).or_else(|| node.as_mapping().map(yaml::Mapping::len))

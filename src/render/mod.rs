@@ -206,6 +206,23 @@ impl ObjectRenderer {
         Ok(())
     }
 
+    /// Renders a ConfigMap whose template ends in `binaryData`, and appends a jar. A template would copy it four times.
+    ///
+    /// The value is a quoted string whose lines continue with a backslash. A block scalar would put line breaks into
+    /// the value. The API server would remove them, and Argo CD would then report a diff.
+    fn emit_with_jar(&mut self, object: Object, name: &str, jar: &[u8]) -> Result<(), Diagnostics> {
+        const BYTES_PER_LINE: usize = 84;
+        let mut text = self.templates.render(object.header.template, object.context)?;
+        text.reserve_exact(jar.len() * 3 / 2);
+        text.extend(["  ", name, ": \""]);
+        for line in jar.chunks(BYTES_PER_LINE) {
+            text.extend(["\\\n    ", &crate::yaml::to_base64(line)]);
+        }
+        text.push_str("\"\n");
+        self.rendered.push(Rendered { text, ..object.header });
+        Ok(())
+    }
+
     /// Renders a Job. Jobs are immutable, so the name includes a hash of the `spec`.
     /// `build_job` takes that hash and returns the Job.
     fn emit_job(&mut self, build_job: impl Fn(&str) -> Object) -> Result<(), Diagnostics> {

@@ -136,21 +136,18 @@ pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
 /// Encodes bytes as padded base64, on one line.
 pub(crate) fn to_base64(bytes: &[u8]) -> String {
     const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for group in bytes.chunks(3) {
-        // Pack up to three bytes into 24 bits. Emit them as four 6-bit digits, with `=` for each missing byte.
-        let missing_bytes = 3 - group.len();
-        let packed = group.iter().fold(0_usize, |bits, byte| bits << 8 | usize::from(*byte));
-        let bits = packed << (8 * missing_bytes);
-        for shift in [18, 12, 6, 0].into_iter().take(4 - missing_bytes) {
-            let digit = (bits >> shift) & 0b11_1111;
-            out.push(char::from(DIGITS[digit]));
-        }
-        for _ in 0..missing_bytes {
-            out.push('=');
-        }
+    let encode = |[high, middle, low]: [u8; 3]| {
+        let bits = usize::from(high) << 16 | usize::from(middle) << 8 | usize::from(low);
+        [DIGITS[bits >> 18], DIGITS[bits >> 12 & 63], DIGITS[bits >> 6 & 63], DIGITS[bits & 63]]
+    };
+    let (groups, rest) = bytes.as_chunks::<3>();
+    let mut digits: Vec<[u8; 4]> = groups.iter().copied().map(encode).collect();
+    if let Some(first) = rest.first() {
+        let mut last = encode([*first, rest.get(1).copied().unwrap_or(0), 0]);
+        last[rest.len() + 1..].fill(b'=');
+        digits.push(last);
     }
-    out
+    String::from_utf8(digits.into_flattened()).unwrap_or_default()
 }
 
 fn decode_base64_digit(byte: u8) -> Option<u32> {

@@ -1,33 +1,29 @@
 //! The ConfigMap with the ACL provider (`agent/src/dev/rmq/acl`), and how brokers and proxies mount it.
 
-use std::sync::LazyLock;
-
 use minijinja::context;
 
 use super::{ObjectRenderer, agent, object, pod};
 use crate::cluster::naming::{self, ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME};
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::Diagnostics;
-use crate::k8s::digest;
 use crate::render::subtree::mapping;
 use crate::yaml;
 
 pub(in crate::render) const TEMPLATE: &str = "acl-provider.yaml.j2";
 
 const JAR: &[u8] = include_bytes!("../../../agent/rmq-acl.jar");
-
-static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
+const JAR_SHA256: &str = env!("ACL_JAR_SHA256");
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.loads_acl_provider(*role)) {
         return Ok(());
     }
-    let meta = agent::jar_metadata(cluster, config_map_name(cluster), &JAR_SHA256);
-    renderer.emit(object(TEMPLATE, meta, context! { jar => yaml::to_base64(JAR), sha256 => JAR_SHA256.as_str() }))
+    let meta = agent::jar_metadata(cluster, config_map_name(cluster), JAR_SHA256);
+    renderer.emit_with_jar(object(TEMPLATE, meta, context! { sha256 => JAR_SHA256 }), ACL_PROVIDER_JAR, JAR)
 }
 
 fn config_map_name(cluster: &Cluster) -> String {
-    naming::acl_provider_config_map(&cluster.release.name, &JAR_SHA256)
+    naming::acl_provider_config_map(&cluster.release.name, JAR_SHA256)
 }
 
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {

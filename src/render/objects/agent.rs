@@ -18,26 +18,25 @@ use crate::yaml;
 pub(in crate::render) const TEMPLATE: &str = "agent.yaml.j2";
 
 const JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
+const JAR_SHA256: &str = env!("AGENT_JAR_SHA256");
 const RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
 const PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 
 /// The maximum heap of agent commands that read the metadata of all topics. The JVM commits only the memory it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
 
-static JAR_BASE64: LazyLock<String> = LazyLock::new(|| yaml::to_base64(JAR));
-static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
+/// The hash of the jar and its scripts.
+static CONTENT_HASH: LazyLock<String> =
+    LazyLock::new(|| digest::hex([JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()));
 
 /// Renders the ConfigMap with the Java agent's jar and scripts, if any Pod mounts it.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
-    let meta = jar_metadata(cluster, config_map_name(cluster), &JAR_SHA256);
-    renderer.emit(object(
-        TEMPLATE,
-        meta,
-        context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str(), sha256 => JAR_SHA256.as_str() },
-    ))
+    let meta = jar_metadata(cluster, config_map_name(cluster), JAR_SHA256);
+    let context = context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, sha256 => JAR_SHA256 };
+    renderer.emit_with_jar(object(TEMPLATE, meta, context), naming::AGENT_JAR, JAR)
 }
 
 /// Returns the metadata of a ConfigMap with a jar from `agent/`. The annotations say how to verify the jar.
@@ -55,10 +54,7 @@ pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Met
 
 /// Returns the name of the agent's ConfigMap, which includes a hash of the jar and its scripts.
 fn config_map_name(cluster: &Cluster) -> String {
-    naming::agent_config_map(
-        &cluster.release.name,
-        &digest::hex([&JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()),
-    )
+    naming::agent_config_map(&cluster.release.name, &CONTENT_HASH)
 }
 
 /// Returns the agent's volume, if the Pods of a role need it.
