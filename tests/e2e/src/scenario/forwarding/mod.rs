@@ -173,7 +173,7 @@ fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> 
 
 fn compare_idle_cost(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let enabled = harness.install_dedicated_cluster("forward", &["--set", "broker.rollout.forward=true"], measured)?;
-    let disabled = harness.install_dedicated_cluster("default", &[], measured)?;
+    let disabled = harness.install_dedicated_cluster("no-forward", &[], measured)?;
     let (with, without) = (Producers::start_and_warm_up(&enabled)?, Producers::start_and_warm_up(&disabled)?);
     throughput::measure_ratio(&with, &without, measured)?;
     let [low, ratio, high] = throughput::cpu_ratio(&with, &without);
