@@ -149,4 +149,20 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
     let policy = new.split("---\n").find(is_new_policy).unwrap();
     let edited = apply_replacements(&new, &[(policy, &policy.replace("shop", "other"))]);
     assert!(!assess(&old, &edited).not_assessed.is_empty());
+
+    for (selector, is_assessed) in [
+        ("{matchLabels: {app.kubernetes.io/component: broker}}", true),
+        ("{matchLabels: {rmq.dev/group: '0'}}", false),
+        (
+            "{matchExpressions: [{key: statefulset.kubernetes.io/pod-name, operator: In, values: [rocketmq-broker-0]}]}",
+            false,
+        ),
+    ] {
+        let other = format!(
+            "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: billing}}\nspec:\n  \
+             podSelector: {selector}\n  ingress: [{{from: [{{podSelector: {{matchLabels: {{app: billing}}}}}}]}}]\n"
+        );
+        let assessment = assess(&format!("{old}{other}"), &format!("{new}{other}"));
+        assert_eq!(assessment.not_assessed.is_empty(), is_assessed, "{selector}: {}", plan_text(&assessment));
+    }
 }

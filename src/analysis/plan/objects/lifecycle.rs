@@ -67,6 +67,7 @@ fn certificate_secret_label(certificate: &ObjectVersion<'_>) -> String {
 }
 
 /// Returns true if a NetworkPolicy selects no old Pod, and differs from the first broker group's only in the group.
+/// Policies are additive, so every other policy must treat the groups alike.
 fn repeats_policy_for_new_group(comparison: &Comparison<'_>, policy: &ObjectVersion<'_>) -> bool {
     let Some((first_name, group)) = policy.object.identity.name.rsplit_once("-g") else { return false };
     let identity = Identity { name: first_name.to_owned(), ..policy.object.identity.clone() };
@@ -75,6 +76,7 @@ fn repeats_policy_for_new_group(comparison: &Comparison<'_>, policy: &ObjectVers
     let spec = policy.value.at("spec").to_string();
     let selector = json::parse_selector(policy.value.at("spec.podSelector"));
     spec.contains(&label)
+        && !comparison.new.references().has_group_specific_policy
         && first.value().at("spec").to_string().replace(&first_label, &label) == spec
         && selected_workloads(comparison.old, policy.object, &selector).next().is_none()
 }
