@@ -137,6 +137,7 @@ fn a_weaker_spread_reduces_fault_tolerance() {
         ("zones: 3", "zones: 2"),
         (&skew(1), &skew(2)),
         (&skew(1), &broker_spread("maxSkew: 1")),
+        (&skew(1), &skew(1).replace("maxSkew", "matchLabelKeys: [statefulset.kubernetes.io/pod-name], maxSkew")),
         (&broker_anti_affinity(), "{}"),
     ] {
         let text = plan_text(&assess(old, new));

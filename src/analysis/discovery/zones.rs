@@ -18,7 +18,7 @@ const REVISION_LABELS: [&str; 2] = ["pod-template-hash", "controller-revision-ha
 const PER_POD_LABELS: [&str; 2] = [POD_NAME, "apps.kubernetes.io/pod-index"];
 
 /// The zone rules of a Pod spec.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct ZoneConstraints {
     /// The zones that the node selector or node affinity allows; empty if it allows all.
     allowed: Vec<String>,
@@ -27,12 +27,13 @@ pub(super) struct ZoneConstraints {
 }
 
 /// A required topology spread constraint over zones, or a Pod anti-affinity term expressed as one.
-#[derive(Clone, Debug)]
-struct SpreadConstraint {
-    selector: Selector,
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SpreadConstraint {
+    /// `None` if the constraint counts no other Pods, and therefore spreads none.
+    pub(crate) selector: Option<Selector>,
     match_label_keys: Vec<String>,
-    max_skew: u32,
-    min_domains: u32,
+    pub(crate) max_skew: u32,
+    pub(crate) min_domains: u32,
 }
 
 impl ZoneConstraints {
@@ -40,42 +41,47 @@ impl ZoneConstraints {
         let separates_zones =
             |term: &&Node| matches!(term.get("topologyKey").and_then(Node::as_str), Some(ZONE_LABEL | REGION_LABEL));
         let terms = required_anti_affinity(Some(spec.node())).iter().filter(separates_zones);
-        // Anti-affinity allows one Pod per zone. That equals `maxSkew: 1` with a `minDomains` that is never reached.
-        let from_anti_affinity = terms.filter_map(anti_affinity_selector).map(|selector| SpreadConstraint {
-            selector,
-            match_label_keys: Vec::new(),
-            max_skew: 1,
-            min_domains: u32::MAX,
-        });
+        let from_anti_affinity = terms.map(anti_affinity_selector).map(SpreadConstraint::one_pod_per_zone);
         let topology_spread =
-            spec.node().items("topologySpreadConstraints").iter().find(|node| is_required_zone_spread(node));
+            spec.node().items("topologySpreadConstraints").iter().find_map(SpreadConstraint::from_node);
         let selected_zone = spec.get("nodeSelector").and_then(|labels| labels.get(ZONE_LABEL));
         let allowed = match selected_zone.and_then(Node::scalar_to_string) {
             Some(zone) => vec![zone],
             None => pinned::allowed_label_values(spec, &[ZONE_LABEL]).unwrap_or_default(),
         };
-        Self {
-            allowed,
-            spreads: from_anti_affinity.chain(topology_spread.and_then(SpreadConstraint::from_node)).collect(),
-        }
+        Self { allowed, spreads: from_anti_affinity.chain(topology_spread).collect() }
     }
 }
 
 impl SpreadConstraint {
-    /// Reads a topology spread constraint. Returns `None` if it is invalid or spreads nothing.
-    fn from_node(constraint: &Node) -> Option<Self> {
+    /// Reads a topology spread constraint. Returns `None` unless it is valid, required and about zones.
+    pub(crate) fn from_node(constraint: &Node) -> Option<Self> {
+        if !is_required_zone_spread(constraint) {
+            return None;
+        }
         let number =
             |field| constraint.get(field)?.scalar_to_string()?.parse::<u32>().ok().filter(|number| *number > 0);
         let keys = constraint.items("matchLabelKeys").iter().filter_map(Node::as_str);
-        if counts_no_pods(constraint) || keys.clone().any(|key| PER_POD_LABELS.contains(&key)) {
-            return None;
-        }
+        let spreads_nothing = counts_no_pods(constraint) || keys.clone().any(|key| PER_POD_LABELS.contains(&key));
         Some(Self {
-            selector: Selector::from_node(constraint.get("labelSelector")?)?,
+            selector: if spreads_nothing { None } else { Selector::from_node(constraint.get("labelSelector")?) },
             match_label_keys: keys.map(str::to_owned).collect(),
             max_skew: number("maxSkew")?,
             min_domains: number("minDomains").unwrap_or(1),
         })
+    }
+
+    /// Expresses Pod anti-affinity as `maxSkew: 1` with a `minDomains` that is never reached.
+    pub(crate) fn one_pod_per_zone(selector: Option<Selector>) -> Self {
+        Self { selector, match_label_keys: Vec::new(), max_skew: 1, min_domains: u32::MAX }
+    }
+
+    pub(crate) fn is_anti_affinity(&self) -> bool {
+        self.min_domains == u32::MAX
+    }
+
+    pub(crate) fn selects(&self, workload: &Workload) -> bool {
+        self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))
     }
 }
 
@@ -90,7 +96,7 @@ impl ZoneRuleResolver {
     pub(crate) fn resolve(&mut self, inventory: &Inventory, workload: &Workload) -> Option<ZoneRule> {
         let ZoneConstraints { allowed, spreads } = inventory.zone_constraints(workload)?;
         // A constraint spreads only the Pods that it selects.
-        let constraint = spreads.iter().find(|constraint| constraint.selector.matches(&workload.labels));
+        let constraint = spreads.iter().find(|constraint| constraint.selects(workload));
         let spread = constraint.map(|constraint| self.resolve_spread(inventory, workload, constraint));
         if spread.is_none() && allowed.is_empty() {
             return None;
@@ -108,7 +114,7 @@ impl ZoneRuleResolver {
         constraint: &SpreadConstraint,
     ) -> ZoneSpread {
         let SpreadConstraint { match_label_keys, max_skew, min_domains, .. } = constraint;
-        let mut selector = constraint.selector.clone();
+        let mut selector = constraint.selector.clone().unwrap_or_default();
         let own_labels = workload.labels.iter().filter(|(key, _)| match_label_keys.contains(key));
         selector.labels.extend(own_labels.map(|(key, value)| (key.clone(), value.clone())));
         let is_per_workload = match_label_keys.iter().any(|key| REVISION_LABELS.contains(&key.as_str()));

@@ -2,8 +2,9 @@
 
 use serde_json::Value;
 
-use crate::analysis::discovery::{Expression, Labels, Selector};
+use crate::analysis::discovery::{Labels, Selector};
 use crate::k8s::Quantity;
+use crate::yaml::{self, Node};
 
 /// The `null` that lookups return for an absent field.
 pub(super) static ABSENT: Value = Value::Null;
@@ -93,15 +94,12 @@ pub(super) fn parse_labels(value: &Value) -> Labels {
 
 /// Reads a Kubernetes `LabelSelector`.
 pub(super) fn parse_selector(value: &Value) -> Selector {
-    let expression = |rule: &Value| {
-        Some(Expression {
-            key: rule.text("key")?.to_owned(),
-            operator: rule.text("operator")?.to_owned(),
-            values: rule.items("values").iter().filter_map(scalar_to_string).collect(),
-        })
-    };
-    let expressions = value.items("matchExpressions").iter().filter_map(expression).collect();
-    Selector { labels: parse_labels(value.at("matchLabels")), expressions }
+    Selector::from_node(&to_node(value)).unwrap_or_default()
+}
+
+/// Converts a field for the parsers of discovery.
+pub(super) fn to_node(value: &Value) -> Node {
+    serde_json::from_str(&value.to_string()).unwrap_or_else(|_| Node::generated(yaml::Value::Null))
 }
 
 /// Reads a Kubernetes quantity, in thousandths.

@@ -9,9 +9,10 @@ use serde_json::Value;
 
 use super::Context;
 use crate::analysis::discovery::volume::VolumeSource;
+use crate::analysis::discovery::zones::SpreadConstraint;
 use crate::analysis::discovery::{NodeConstraint, Selector, Workload};
 use crate::analysis::plan::comparison::ObjectVersion;
-use crate::analysis::plan::json::{Lookup, parse_selector, to_u32};
+use crate::analysis::plan::json::{Lookup, to_node};
 use crate::analysis::plan::rollout::Strategy;
 use crate::analysis::plan::verdict::{Verdict, unknown};
 use crate::analysis::plan::{Effect, Severity};
@@ -24,60 +25,32 @@ pub(super) const ANTI_AFFINITY_PATH: &str = "affinity.podAntiAffinity.requiredDu
 /// The page in docs/guides that the effects about zones link to.
 const GUIDE: &str = "zones.md";
 
-/// The `minDomains` that makes a spread constraint with `maxSkew: 1` equivalent to Pod anti-affinity.
-const ONE_POD_PER_ZONE: u32 = u32::MAX;
-
 /// A required topology spread constraint or Pod anti-affinity term whose topology key is the zone.
 pub(super) struct ZoneRule<'a> {
     /// The constraint or term, as it appears in the manifest.
     fields: &'a Value,
-    /// `None` if the rule selects no Pods.
-    selector: Option<Selector>,
-    max_skew: u32,
-    min_domains: u32,
+    spread: SpreadConstraint,
 }
 
 impl<'a> ZoneRule<'a> {
-    /// Reads a topology spread constraint. Returns `None` unless it is required and about zones.
+    /// Reads a topology spread constraint. Returns `None` unless it is valid, required and about zones.
     pub(super) fn from_spread(fields: &'a Value) -> Option<Self> {
-        if fields.at("topologyKey") != ZONE_LABEL || fields.at("whenUnsatisfiable") != "DoNotSchedule" {
-            return None;
-        }
-        // The scheduler treats an empty selector like a missing one, unless `matchLabelKeys` adds to it.
-        let selector = Self::selector(fields).filter(|selector| {
-            selector.labels.len() + selector.expressions.len() + fields.items("matchLabelKeys").len() > 0
-        });
-        let at_least_one = |field| to_u32(fields.at(field)).unwrap_or(1).max(1);
-        Some(Self { fields, selector, max_skew: at_least_one("maxSkew"), min_domains: at_least_one("minDomains") })
+        Some(Self { fields, spread: SpreadConstraint::from_node(&to_node(fields))? })
     }
 
     /// Reads a required Pod anti-affinity term. Returns `None` unless it is about zones.
     pub(super) fn from_anti_affinity(fields: &'a Value) -> Option<Self> {
-        (fields.at("topologyKey") == ZONE_LABEL).then(|| Self {
-            fields,
-            selector: Self::selector(fields),
-            max_skew: 1,
-            min_domains: ONE_POD_PER_ZONE,
-        })
-    }
-
-    /// Reads the `labelSelector` of a rule; `None` if it has none.
-    fn selector(fields: &Value) -> Option<Selector> {
-        Some(fields.at("labelSelector")).filter(|selector| selector.is_object()).map(parse_selector)
+        if fields.at("topologyKey") != ZONE_LABEL {
+            return None;
+        }
+        let selector = Selector::from_node(&to_node(fields.at("labelSelector")));
+        Some(Self { fields, spread: SpreadConstraint::one_pod_per_zone(selector) })
     }
 
     fn all_in_pod_spec(resource: &'a ObjectVersion<'_>) -> impl Iterator<Item = Self> {
         let pod = resource.value.pod_spec();
         let terms = pod.items(ANTI_AFFINITY_PATH).iter().filter_map(Self::from_anti_affinity);
         terms.chain(pod.items(SPREAD_PATH).iter().filter_map(Self::from_spread))
-    }
-
-    fn is_anti_affinity(&self) -> bool {
-        self.min_domains == ONE_POD_PER_ZONE
-    }
-
-    fn selects(&self, workload: &Workload) -> bool {
-        self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))
     }
 
     fn has_field(&self, field: &str) -> bool {
@@ -91,15 +64,15 @@ impl<'a> ZoneRule<'a> {
             fields.remove("maxSkew");
             fields
         };
-        self.max_skew >= old.max_skew && fields_except_max_skew(self) == fields_except_max_skew(old)
+        self.spread.max_skew >= old.spread.max_skew && fields_except_max_skew(self) == fields_except_max_skew(old)
     }
 
     /// Returns how many of `pods` Pods can share a zone if the nodes span `assumed_zones` zones. If the rule sets
     /// `minDomains`, that number of zones is used instead.
     fn max_pods_per_zone(&self, pods: u32, assumed_zones: u32) -> u64 {
-        let zones = u64::from(if self.min_domains > 1 { self.min_domains } else { assumed_zones });
+        let zones = u64::from(if self.spread.min_domains > 1 { self.spread.min_domains } else { assumed_zones });
         // The fullest zone has at most `max_skew` more Pods than each other zone.
-        ((u64::from(pods) + (zones - 1) * u64::from(self.max_skew)) / zones).min(pods.into())
+        ((u64::from(pods) + (zones - 1) * u64::from(self.spread.max_skew)) / zones).min(pods.into())
     }
 }
 
@@ -107,14 +80,14 @@ impl<'a> ZoneRule<'a> {
 pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict {
     let (old, status) = (&context.pair.old, &context.pair.old.side.status);
     // Even a spread constraint that selects no Pods excludes the nodes without a zone label.
-    let had_spread_rule = ZoneRule::all_in_pod_spec(old).any(|old_rule| !old_rule.is_anti_affinity());
-    let is_spread_rule = !rule.is_anti_affinity();
+    let had_spread_rule = ZoneRule::all_in_pod_spec(old).any(|old_rule| !old_rule.spread.is_anti_affinity());
+    let is_spread_rule = !rule.spread.is_anti_affinity();
     let newly_needs_zone_labels = is_spread_rule && !had_spread_rule;
     if newly_needs_zone_labels && status.has_nodes() && status.zone_count() == 0 {
         let message = msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL);
         return stall_effect(message).into();
     }
-    if rule.selector.is_none() {
+    if rule.spread.selector.is_none() {
         return if newly_needs_zone_labels && !status.are_all_nodes_in_zones() {
             unknown(msg!("it selects no Pods, but Pods stay Pending unless nodes have the label `{}`", ZONE_LABEL))
         } else {
@@ -149,11 +122,11 @@ fn may_ignore_nodes(context: &Context<'_>, rule: &ZoneRule<'_>) -> bool {
 fn selected_workloads<'a>(context: &Context<'a>, rule: &ZoneRule<'_>) -> Option<Vec<&'a Workload>> {
     let has_other_scope =
         ["namespaces", "namespaceSelector", "mismatchLabelKeys"].into_iter().any(|field| rule.has_field(field));
-    if has_other_scope || !rule.selects(context.new) {
+    if has_other_scope || !rule.spread.selects(context.new) {
         return None;
     }
     let is_selected =
-        |other: &&Workload| other.identity.namespace == context.new.identity.namespace && rule.selects(other);
+        |other: &&Workload| other.identity.namespace == context.new.identity.namespace && rule.spread.selects(other);
     Some(context.pair.new.side.inventory.workloads.iter().filter(is_selected).collect())
 }
 
@@ -175,15 +148,15 @@ fn assess_live_placement(context: &Context<'_>, rule: &ZoneRule<'_>) -> Option<V
     let own_zones = (0..context.new.pods()).filter_map(|ordinal| zone_of(context.new, ordinal));
     let (most_pods, zone) = own_zones.filter_map(|zone| Some((*pods_by_zone.get(zone)?, zone))).max()?;
     // With fewer zones than `minDomains`, the scheduler compares with an empty zone.
-    let has_enough_zones = u32::try_from(pods_by_zone.len()).is_ok_and(|zones| zones >= rule.min_domains);
+    let has_enough_zones = u32::try_from(pods_by_zone.len()).is_ok_and(|zones| zones >= rule.spread.min_domains);
     let fewest_in_used_zone = if has_enough_zones { pods_by_zone.values().copied().min().unwrap_or(0) } else { 0 };
     let has_empty_zone = status.zone_count() > pods_by_zone.len();
     let fewest_in_any_zone = if has_empty_zone { 0 } else { fewest_in_used_zone };
-    if most_pods.saturating_sub(fewest_in_any_zone) <= rule.max_skew {
+    if most_pods.saturating_sub(fewest_in_any_zone) <= rule.spread.max_skew {
         return Some(Verdict::Harmless("the live Pods are already spread across zones"));
     }
     // Only an empty zone violates the rule, and the scheduler may not count that zone's nodes.
-    if most_pods.saturating_sub(fewest_in_used_zone) <= rule.max_skew && may_ignore_nodes(context, rule) {
+    if most_pods.saturating_sub(fewest_in_used_zone) <= rule.spread.max_skew && may_ignore_nodes(context, rule) {
         return None;
     }
     let message = msg!(
@@ -207,7 +180,7 @@ fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict 
     let surge_pods = u32::from(has_surge);
     let pods = workloads.iter().map(|workload| workload.count()).fold(surge_pods, u32::saturating_add);
     // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
-    let needed_zones = pods.div_ceil(rule.max_skew).min(rule.min_domains).max(1);
+    let needed_zones = pods.div_ceil(rule.spread.max_skew).min(rule.spread.min_domains).max(1);
     let has_enough_zones = u32::try_from(status.zone_count()).is_ok_and(|zones| zones >= needed_zones);
     if !has_enough_zones && status.are_all_nodes_in_zones() {
         let message = msg!(
@@ -231,7 +204,7 @@ pub(super) fn assess_weaker_spread(context: &Context<'_>) -> Option<Verdict> {
     // A single Pod can be spread together with the Pods of other workloads.
     let pods = context.new.count().max(2);
     let max_pods_per_zone = |resource, workload, assumed_zones| {
-        let rules = ZoneRule::all_in_pod_spec(resource).filter(|rule| rule.selects(workload));
+        let rules = ZoneRule::all_in_pod_spec(resource).filter(|rule| rule.spread.selects(workload));
         rules.map(|rule| rule.max_pods_per_zone(pods, assumed_zones)).min().unwrap_or(pods.into())
     };
     // Without `minDomains`, the limit depends on the nodes. Check one zone (the worst case), and the usual three zones.
