@@ -10,7 +10,7 @@ use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
 
 /// Scheduling constraints and live status of a workload, which failure analysis needs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct WorkloadFacts {
     /// The node names that required node affinity allows; `None` unless it lists nodes by name.
     allowed_nodes: Option<Vec<String>>,

@@ -166,7 +166,11 @@ impl Finder {
         // The operator decides where the volumes of its resources are mounted, so their ConfigMaps are ignored.
         let volumes =
             volumes.into_iter().filter(|volume| managed.is_none() || volume.config_maps().is_empty()).collect();
-        self.workload_facts.insert(object_path.clone(), WorkloadFacts::new(object.node, spec));
+        let facts = WorkloadFacts::new(object.node, spec);
+        // An absent entry reads as the default, and takes no memory.
+        if facts != WorkloadFacts::default() {
+            self.workload_facts.insert(object_path.clone(), facts);
+        }
         let mut workload =
             Workload { variables: env_config_maps, ..Workload::new(object, object_path, template, volumes, managed) };
         workload.template = origin.template().map(str::to_owned);
