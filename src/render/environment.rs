@@ -25,6 +25,7 @@ macro_rules! templates {
 templates! {
     "_claims.yaml.j2",
     "_container.yaml.j2",
+    "_ingress.yaml.j2",
     "_metadata.yaml.j2",
     "_pod.yaml.j2",
     "_rollout.yaml.j2",
