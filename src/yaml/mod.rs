@@ -31,6 +31,7 @@ pub use mapping::{Entry, Mapping};
 pub use node::{Node, Value};
 pub use parse::{Duplicates, parse, skim, split_diagnostic};
 pub use path::{FieldPath, Step};
+pub(crate) use scalar::is_tag_mismatch;
 pub(crate) use scalar::{from_base64, to_base64};
 pub use scalar::{parse_bool, parse_int};
 pub use split::{Chunk, SplitError, split};

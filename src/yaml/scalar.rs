@@ -82,6 +82,11 @@ pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
     }
 }
 
+/// Returns true for the error about a scalar that does not match its tag, such as `!!int`. That error quotes the scalar.
+pub(crate) fn is_tag_mismatch(message: &Message) -> bool {
+    message.template() == tag_mismatch_message("", "").template()
+}
+
 fn tag_mismatch_message(text: &str, tag: &str) -> Message {
     msg!("`{}` is not a valid `!!{}`", text.escape_debug(), tag)
 }
