@@ -29,7 +29,7 @@ fn write_text_archive() -> Result<(), Box<dyn Error>> {
     use std::collections::BTreeSet;
     use std::path::PathBuf;
 
-    const PATHS: [&str; 13] = [
+    const PATHS: [&str; 12] = [
         "docs/client-errors.md",
         "docs/lint.md",
         "docs/rules",
@@ -40,7 +40,6 @@ fn write_text_archive() -> Result<(), Box<dyn Error>> {
         "src/k8s/schema/types.txt",
         "src/render/rationale/reasons.txt",
         "src/rocketmq/keys/about.txt",
-        "src/values/schema/format/timezones.txt",
         "templates/clients",
         "templates/monitoring",
     ];

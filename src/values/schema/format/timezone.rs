@@ -1,7 +1,6 @@
 //! Names of time zones.
 
 use super::{Format, FormatError};
-use crate::embedded::embed;
 
 /// A time zone ID that Java recognizes.
 ///
@@ -15,7 +14,7 @@ pub const TIMEZONE: Format = Format {
 };
 
 fn check_timezone(text: &str) -> Result<(), FormatError> {
-    if embed!("src/values/schema/format/timezones.txt").text().lines().any(|name| name == text) {
+    if include_str!("timezones.txt").lines().any(|name| name == text) {
         return Ok(());
     }
     Err(match text {
