@@ -9,6 +9,7 @@ pub mod patch;
 mod port_range;
 mod quantity;
 pub mod schema;
+pub(crate) mod size;
 pub(crate) mod topology;
 pub(crate) mod view;
 

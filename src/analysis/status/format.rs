@@ -1,6 +1,7 @@
 //! Formats the names, durations and sizes in findings.
 
 use crate::diagnostic::{Message, msg};
+use crate::k8s::size::{Scaled, scale};
 
 /// The number of characters at which a string from a snapshot is cut. RocketMQ allows 255 for a consumer group.
 const MAX_TEXT_CHARS: usize = 255;
@@ -38,11 +39,8 @@ pub(crate) fn duration(seconds: u64) -> Message {
 
 /// Formats a size in the largest binary unit, such as `1.2 GiB`.
 pub(super) fn size(bytes: u64) -> String {
-    // Each unit is 2 to the power of its exponent, in bytes.
-    let units = [("TiB", 40), ("GiB", 30), ("MiB", 20), ("KiB", 10)];
-    let Some((unit, exponent)) = units.into_iter().find(|(_, exponent)| bytes >> exponent > 0) else {
-        return format!("{bytes} B");
-    };
-    let tenths = (u128::from(bytes) * 10) >> exponent;
-    format!("{}.{} {unit}", tenths / 10, tenths % 10)
+    match scale(bytes) {
+        None => format!("{bytes} B"),
+        Some(Scaled { whole, tenth, unit }) => format!("{whole}.{tenth} {unit}B"),
+    }
 }

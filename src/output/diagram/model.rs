@@ -6,6 +6,7 @@ use crate::cluster::reach::{Access, Endpoint, Position, Reach, Verdict};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
+use crate::k8s::size::{Scaled, scale};
 use crate::values::{AntiAffinity, Mode, PersistenceType};
 
 use super::hops::diagram_client;
@@ -387,9 +388,9 @@ fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
 /// Formats a size with the largest binary unit that keeps the number at or above 1, such as `1.5Gi` or `20Gi`.
 /// The number is rounded down, and has one decimal only below 10.
 pub(super) fn format_bytes(bytes: u64) -> String {
-    let units = [("Pi", 50), ("Ti", 40), ("Gi", 30), ("Mi", 20), ("Ki", 10)];
-    let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else { return bytes.to_string() };
-    let tenths = (u128::from(bytes) * 10) >> shift;
-    let (integer, tenth) = (tenths / 10, tenths % 10);
-    if integer < 10 && tenth > 0 { format!("{integer}.{tenth}{unit}") } else { format!("{integer}{unit}") }
+    match scale(bytes) {
+        None => bytes.to_string(),
+        Some(Scaled { whole, tenth, unit }) if whole < 10 && tenth > 0 => format!("{whole}.{tenth}{unit}"),
+        Some(Scaled { whole, unit, .. }) => format!("{whole}{unit}"),
+    }
 }

@@ -67,14 +67,3 @@ pub(super) fn system_property(cluster: &Cluster, role: Role) -> String {
         "-Drocketmq.client.logUseSlf4j=true".to_owned()
     }
 }
-
-/// Returns the size of the log volume as a quantity.
-pub(super) fn volume_size(cluster: &Cluster) -> String {
-    const MIB: u64 = 1024 * 1024;
-    const GIB: u64 = 1024 * MIB;
-    match *cluster.logs.size_limit {
-        bytes if bytes.is_multiple_of(GIB) => format!("{}Gi", bytes / GIB),
-        bytes if bytes.is_multiple_of(MIB) => format!("{}Mi", bytes / MIB),
-        bytes => bytes.to_string(),
-    }
-}

@@ -37,6 +37,7 @@ use super::subtree::subtree;
 use super::{Component, ObjectRenderer, Rendered};
 use crate::cluster::Cluster;
 use crate::diagnostic::Diagnostics;
+use crate::k8s::size;
 use crate::yaml;
 pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
@@ -89,7 +90,7 @@ fn workload_object(
         selector => string_map_subtree(pod_labels(cluster, pod.component)),
         container => pod::container_context(cluster, pod.process, main_container),
         pod => pod::pod_context(cluster, pod),
-        logs_limit => logback::volume_size(cluster),
+        logs_limit => size::format_exact(*cluster.logs.size_limit),
         ..extra_context
     };
     object(template, meta, context)

@@ -2,9 +2,6 @@
 
 use crate::cluster::{Fact, Jvm, Resources};
 
-pub(crate) const MIB: u64 = 1 << 20;
-pub(crate) const GIB: u64 = 1 << 30;
-
 /// Returns the memory limit in bytes, if there is one.
 pub(crate) fn memory_limit(resources: &Resources) -> Option<Fact<u64>> {
     resources.limits.get("memory").map(|limit| limit.with(limit.units()))
@@ -30,14 +27,4 @@ pub(crate) fn expected_usage(jvm: &Jvm) -> u64 {
 
 fn heap_and_direct_bytes(jvm: &Jvm) -> u64 {
     jvm.heap.saturating_add(jvm.direct.as_ref().map_or(0, |direct| direct.value))
-}
-
-/// Formats bytes in `Gi` if they are a whole number of GiB, and otherwise like [`format_mebibytes`].
-pub(crate) fn format_size(bytes: u64) -> String {
-    if bytes > 0 && bytes.is_multiple_of(GIB) { format!("{}Gi", bytes / GIB) } else { format_mebibytes(bytes) }
-}
-
-/// Formats bytes in `Mi`, rounded up. Less than 1 MiB is shown in bytes, so that the user notices a missing unit.
-pub(crate) fn format_mebibytes(bytes: u64) -> String {
-    if bytes < MIB { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(MIB)) }
 }

@@ -1,9 +1,10 @@
 //! What a cluster gives up with `agent.enabled: false`.
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{MIB, memory_limit};
+use crate::analysis::lint::shared::memory::memory_limit;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
+use crate::k8s::size::MIB;
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 417, name: "agent-disabled" };

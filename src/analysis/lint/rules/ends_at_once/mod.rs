@@ -5,11 +5,11 @@ use crate::analysis::discovery::shell::{self, Terminator};
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{LaunchMethod, Program, is_shell, java_size};
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::memory::{GIB, MIB};
 use crate::analysis::lint::shared::programs::{find_wrong_program_path, rocketmq_home};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
+use crate::k8s::size::{GIB, MIB};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 330, name: "ends-at-once" };

@@ -4,9 +4,10 @@
 //! - Kubernetes documentation, "Node-pressure Eviction".
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{expected_usage, format_size};
+use crate::analysis::lint::shared::memory::expected_usage;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::k8s::size::format_size;
 
 pub(crate) const CODE: Code = Code { number: 341, name: "heap-above-request" };
 

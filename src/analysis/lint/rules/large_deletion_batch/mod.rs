@@ -3,10 +3,10 @@
 //! Sources: see `cluster::retention`. RocketMQ 4.9.7 and DLedger fix the batch size in `DELETE_FILES_BATCH_MAX`.
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::GIB;
 use crate::cluster::Cluster;
 use crate::cluster::retention::{BATCH_KEY, Retention};
 use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::k8s::size::GIB;
 
 pub(crate) const CODE: Code = Code { number: 609, name: "large-deletion-batch" };
 

@@ -4,9 +4,9 @@
 //! - Kubernetes documentation, "Volumes" (`emptyDir`, `sizeLimit`).
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::format_mebibytes;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::k8s::size::format_mebibytes;
 
 pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" };
 

@@ -3,8 +3,8 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Variable;
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::memory::GIB;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::size::GIB;
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };

@@ -7,11 +7,11 @@
 use std::collections::BTreeMap;
 
 use super::{Check, LintContext, ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{MIB, format_size};
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::retention::DEFAULT_FILE_BYTES;
 use crate::cluster::{ConfigEntry, Fact, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::k8s::size::{MIB, format_size};
 use crate::values::PersistenceType;
 
 pub(crate) const CODE: Code = Code { number: 604, name: "store-too-small" };

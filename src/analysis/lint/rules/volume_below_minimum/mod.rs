@@ -4,9 +4,9 @@
 //! - apecloud/kubeblocks#2233, vultr/vultr-csi#86 and kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::GIB;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::k8s::size::GIB;
 
 pub(crate) const CODE: Code = Code { number: 610, name: "volume-below-minimum" };
 
