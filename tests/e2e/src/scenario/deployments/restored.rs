@@ -39,11 +39,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     add_password_secrets(&original)?;
     await_cluster_ready(&original, measured)?;
     let [name, password] = USER;
-    mqadmin(&guide, &format!("createUser -c DefaultCluster -u {name} -p {password} -t Super"))?;
-    // On a busy machine, `mqadmin` can time out, and still exits with 0.
-    wait_for("topic", TIMEOUT, || {
-        Ok(mqadmin(&guide, &format!("updateTopic -c DefaultCluster -t {TOPIC}"))?.contains("success").then_some(()))
-    })?;
+    mqadmin(
+        &guide,
+        &format!("createUser -c DefaultCluster -u {name} -p {password} -t Super"),
+        &["success", "is existed"],
+    )?;
+    mqadmin(&guide, &format!("updateTopic -c DefaultCluster -t {TOPIC}"), &["success"])?;
     let traffic = Traffic::connect_to_topic(&original, TOPIC, &ClientKind::direct_user(&original, USER))?;
     let journal = send_messages(&traffic)?;
     traffic.await_consumed(MESSAGE_COUNT)?;
@@ -70,13 +71,18 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&restored)
 }
 
-fn mqadmin(guide: &GuideSession, arguments: &str) -> Result<String> {
-    guide.shell.run(&format!("kubectl -n mq exec deploy/rocketmq-toolbox -- sh mqadmin {arguments}"), EXIT_SUCCESS)
+/// Runs `mqadmin` until it prints one of the `expected` texts. On a busy machine it can time out, and still exit with 0.
+fn mqadmin(guide: &GuideSession, arguments: &str, expected: &[&str]) -> Result<String> {
+    let command = format!("kubectl -n mq exec deploy/rocketmq-toolbox -- sh mqadmin {arguments} 2>&1");
+    wait_for(&format!("{expected:?} from mqadmin"), TIMEOUT, || {
+        let printed = guide.shell.run(&command, EXIT_SUCCESS)?;
+        Ok(expected.iter().any(|text| printed.contains(text)).then_some(printed))
+    })
 }
 
 /// Returns the topic, broker, ID, end offset and consumer offset of each queue.
 fn consumer_offsets(guide: &GuideSession) -> Result<Vec<Vec<String>>> {
-    let printed = mqadmin(guide, &format!("consumerProgress -g {READERS}"))?;
+    let printed = mqadmin(guide, &format!("consumerProgress -g {READERS}"), &["Diff Total"])?;
     let rows = printed.lines().filter(|line| line.starts_with(TOPIC));
     let queues: Vec<Vec<String>> =
         rows.map(|row| row.split_whitespace().take(5).map(str::to_owned).collect()).collect();
