@@ -24,20 +24,10 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "accounts",
-    description: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
-            access and plaintext are rejected; a certificate is renewed",
+    description: "ACL over TLS admits only valid users, also after a certificate is renewed, a store is emptied, and the \
+            ACL changes of docs/accounts.md",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Clients],
-    run: |harness, measured| {
-        let (release, _) = install_and_check_access(harness, measured)?;
-        harness.delete_release(&release)
-    },
-};
-
-pub const ACL_CHANGED: Scenario = Scenario {
-    name: "accounts-changed",
-    description: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
-    tier: RunTier::All,
     run: |harness, measured| {
         let (release, authority) = install_and_check_access(harness, measured)?;
         check_smoke_test(&release)?;
@@ -45,7 +35,6 @@ pub const ACL_CHANGED: Scenario = Scenario {
         check_acl_changes(&release, &authority)?;
         harness.delete_release(&release)
     },
-    ..SCENARIO
 };
 
 /// The topic that has an ACL rule in examples/accounts.yaml.

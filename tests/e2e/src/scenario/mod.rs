@@ -145,7 +145,6 @@ pub const ALL: &[&Scenario] = &[
     &plan::SCENARIO,
     &lint::SCENARIO,
     &helm::SCENARIO,
-    &hardened::PLACEMENT_SCENARIO,
     &boot::SCENARIO,
     &leader_killed::SCENARIO,
     &outside::BY_NAME,
@@ -225,7 +224,6 @@ pub const ALL: &[&Scenario] = &[
     &load_balancers::SCENARIO,
     &host_network::SCENARIO,
     &accounts::SCENARIO,
-    &accounts::ACL_CHANGED,
     &acl::matrix::SCENARIO,
     &acl::matrix::EACH_VERSION,
     &acl::matrix::WHILE_FORWARDING,
@@ -299,6 +297,7 @@ pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
             harness.record_kubelet_data(measured);
             result.and_then(|()| harness.check_testbed_health())
         });
+        log_progress(&format!("{}: {}", scenario.name, if passed { "passed" } else { "FAILED" }));
         if !passed {
             harness.clean_up_after_failure(scenario.name);
         }

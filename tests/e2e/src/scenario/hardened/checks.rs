@@ -104,7 +104,7 @@ impl HardenedChart {
     }
 
     /// With only one node schedulable, runs the checks that need no running server. Then uncordons all nodes.
-    pub fn check_apply_and_placement(&self) -> Result<()> {
+    fn check_apply_and_placement(&self) -> Result<()> {
         cordon_all_but_one(&self.release.testbed)?;
         self.run_check(Assertion::ApiServer, Self::check_apply_idempotent)?;
         self.run_check(Assertion::Placement, Self::check_anti_affinity)?;

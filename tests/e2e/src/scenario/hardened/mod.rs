@@ -20,18 +20,10 @@ use crate::tools::Tool;
 use checks::HardenedChart;
 use stream::PassSelection;
 
-pub const PLACEMENT_SCENARIO: Scenario = Scenario {
-    name: "hardened-placed",
-    description: "a third-party chart is unchanged without --harden; with it, applying is idempotent and brokers get \
-            separate nodes",
-    tier: RunTier::All,
-    tools: &[Tool::Helm],
-    run: run_placement_checks,
-};
-
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened",
-    description: "a hardened third-party chart runs with minimal privileges, and a drain stops only one broker, cleanly",
+    description: "a third-party chart is unchanged without --harden; with it, brokers get separate nodes and minimal \
+            privileges, and a drain stops only one, cleanly",
     tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
@@ -65,9 +57,9 @@ const PASS_FILTER_ENV_VAR: &str = "RMQ_E2E_WITHOUT";
 const RUN_AS_ROOT_VALUE: &str = "broker.runAsRoot=true";
 const RUN_AS_NON_ROOT_VALUE: &str = "broker.runAsRoot=false";
 
-/// Checks that `rmq post-render` changes nothing without `--harden`, and that only hardened brokers avoid sharing a
-/// node.
-fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+/// Checks that `rmq post-render` changes nothing without `--harden`, and that the brokers then share a node. Then runs
+/// all checks on the fully hardened chart, with brokers that run as root.
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     for helm in Helm::all_versions(testbed)? {
@@ -76,13 +68,6 @@ fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<(
         Assertion::Unchanged.check(original == post_rendered, || format!("the stream of {} has changed", helm.name))?;
     }
     checks::check_brokers_share_node(testbed)?;
-    HardenedChart::new(testbed, "placed", RUN_AS_ROOT_VALUE, PassSelection::All)?.check_apply_and_placement()?;
-    testbed.force_drain_namespace("placed")
-}
-
-/// Runs all checks on the fully hardened chart, with brokers that run as root.
-fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    harness.delete_shared_cluster()?;
     check_all(harness, "classic", RUN_AS_ROOT_VALUE, PassSelection::All, measured)?;
     harness.testbed.force_drain_namespace("classic")
 }
