@@ -5,6 +5,7 @@ use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicI32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::time::Duration;
 
 use anyhow::{Context, Result};
 use nix::sys::signal::Signal;
@@ -13,6 +14,7 @@ use serde_json::{Value, json};
 use super::container::ExecHandle;
 use super::status::{ContainerState, is_unready};
 use crate::network::Host;
+use crate::process::wait_for;
 
 /// A Pod that is bound to a node. Scenarios use it to inspect the Pod and to inject faults.
 #[derive(Debug)]
@@ -133,6 +135,14 @@ impl PodHandle {
     /// Requests SIGKILL for all containers, to simulate a crash.
     pub fn kill(&self) {
         self.kill_requested.store(true, Ordering::Relaxed);
+    }
+
+    /// Kills all containers, and waits until they have stopped. The Pod stays down until [`Self::allow_restart`].
+    pub fn keep_down(&self) -> Result<()> {
+        self.block_restart();
+        self.kill();
+        let event = format!("end of {}", self.name);
+        wait_for(&event, Duration::from_mins(1), || Ok((!self.snapshot().is_running).then_some(())))
     }
 
     /// Requests SIGSTOP or SIGCONT for all containers.

@@ -78,8 +78,7 @@ fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
             log_progress(&format!("{} leads on {} and is advertised at {node}", pod.name, pod.node));
             return Ok(node);
         }
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
         faults::await_failover(release, BROKER_GROUP, &address)?;
         pod.allow_restart();
         faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;

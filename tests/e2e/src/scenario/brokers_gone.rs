@@ -21,8 +21,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let brokers = release.pods("broker");
     for pod in &brokers {
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
     }
     let (succeeded, log) = release.run_smoke_test(&["--set", "smokeTest.timeout=20"])?;
     for pod in &brokers {

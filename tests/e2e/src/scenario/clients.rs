@@ -120,8 +120,7 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
     run_all_clients(&clients(&hosts, "first"))?;
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     log_progress(&format!("kill -9 {}", pod.name));
-    pod.block_restart();
-    pod.kill();
+    pod.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     run_all_clients(&clients(&hosts, "second"))?;
     pod.allow_restart();

@@ -52,8 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     let (_, emptied) = leader_controller(release)?;
     traffic.record_fault(&format!("{}, the leading controller, loses its disk", emptied.name))?;
-    emptied.block_restart();
-    emptied.kill();
+    emptied.keep_down()?;
     // Wait until another controller is the leader.
     leader_controller(release)?;
     empty_directory(emptied.snapshot().volumes.get("store").context("a controller without a store")?)?;
@@ -97,8 +96,7 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
     traffic.record_fault("every broker has seen more masters than the controllers")?;
     let brokers = release.pods("broker");
     for pod in &brokers {
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
     }
     for pod in &brokers {
         let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;

@@ -37,8 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let broker = release.pod(FAILED_BROKER)?;
     traffic.record_fault(&format!("{FAILED_BROKER} loses its disk"))?;
-    broker.block_restart();
-    broker.kill();
+    broker.keep_down()?;
     traffic.await_acknowledgements()?;
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;

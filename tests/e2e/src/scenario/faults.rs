@@ -47,8 +47,7 @@ pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Re
 pub fn kill_master(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
     let (master_address, pod) = await_master(release, group)?;
     log_progress(&format!("kill -9 {}", pod.name));
-    pod.block_restart();
-    pod.kill();
+    pod.keep_down()?;
     await_failover(release, group, &master_address)?;
     Ok(pod)
 }

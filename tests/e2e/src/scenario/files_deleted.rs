@@ -62,9 +62,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     let replica = brokers.iter().find(|pod| pod.uid != master.uid).context("a group of one")?;
     traffic.record_fault(&format!("{} loses its disk", replica.name))?;
-    replica.block_restart();
-    replica.kill();
-    wait_for("end of the member", Duration::from_secs(20), || Ok((!replica.snapshot().is_running).then_some(())))?;
+    replica.keep_down()?;
     let store = replica.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     super::store_emptied::empty_directory(&store)?;
     replica.allow_restart();
@@ -73,8 +71,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_topic_sync(BROKER_GROUP)?;
     let (address, master) = faults::await_master(&release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with the refilled member left", master.name))?;
-    master.block_restart();
-    master.kill();
+    master.keep_down()?;
     faults::await_failover(&release, BROKER_GROUP, &address)?;
     traffic.await_acknowledgements()?;
     master.allow_restart();

@@ -34,8 +34,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", pod.name))?;
-    pod.block_restart();
-    pod.kill();
+    pod.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;

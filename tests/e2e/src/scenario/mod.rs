@@ -295,9 +295,13 @@ pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
         let passed = report.run_and_record(scenario.name, |measured| {
             let result = (scenario.run)(harness, measured);
             harness.record_kubelet_data(measured);
-            result.and_then(|()| harness.check_testbed_health())
+            let result = result.and_then(|()| harness.check_testbed_health());
+            match &result {
+                Ok(()) => log_progress(&format!("{}: passed", scenario.name)),
+                Err(error) => log_progress(&format!("{}: FAILED: {error:#}", scenario.name)),
+            }
+            result
         });
-        log_progress(&format!("{}: {}", scenario.name, if passed { "passed" } else { "FAILED" }));
         if !passed {
             harness.clean_up_after_failure(scenario.name);
         }

@@ -42,8 +42,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let proxies = release.pods("proxy");
     let proxy = proxies.first().context("no proxy to kill")?;
     log_progress(&format!("kill -9 {}", proxy.name));
-    proxy.block_restart();
-    proxy.kill();
+    proxy.keep_down()?;
     run_clients(&release, "third", &["java-grpc"])?;
     proxy.allow_restart();
     harness.delete_release(&release)

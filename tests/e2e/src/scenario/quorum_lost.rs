@@ -34,8 +34,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid).collect();
     traffic.record_fault("both followers are killed")?;
     for pod in &replicas {
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
     }
     std::thread::sleep(IN_FLIGHT_TIME);
     let acknowledged = traffic.acknowledged_during(QUORUM_OUTAGE_TIME)?;

@@ -37,8 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.rate = Some(sent.rate());
     Assertion::OneMaster.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     let master = release.pod(&format!("{BROKER_GROUP}-0"))?;
-    master.block_restart();
-    master.kill();
+    master.keep_down()?;
     traffic.await_consumed(MESSAGE_COUNT)?;
     let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
@@ -47,8 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let first_replica = release.pod(&format!("{BROKER_GROUP}-1"))?;
     let second_replica = release.pod(&format!("{BROKER_GROUP}-2"))?;
     for pod in [&first_replica, &second_replica] {
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
     }
     master.allow_restart();
     let ready = wait_for("master", Duration::from_mins(2), || Ok(master.snapshot().is_ready.then_some(())));

@@ -75,8 +75,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) -> Result<()> {
     let down_broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
     traffic.record_fault(&format!("{} is down, and a restart waits for it", down_broker.name))?;
-    down_broker.block_restart();
-    down_broker.kill();
+    down_broker.keep_down()?;
     Assertion::Rollout.label_error(faults::ensure_rollout_blocks(release, "broker"))?;
     traffic.await_acknowledgements()?;
     down_broker.allow_restart();

@@ -10,7 +10,6 @@ use super::{RunTier, Scenario, faults};
 use crate::control_plane::disk::Disk;
 use crate::control_plane::storage::SHARED_CLASS;
 use crate::kubelet::volumes::shared_storage_path;
-use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -56,9 +55,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     std::thread::sleep(SLOW_SEND_TIME);
     let broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
     log_progress(&format!("{} loses its power", broker.name));
-    broker.block_restart();
-    broker.kill();
-    wait_for("end of the broker", Duration::from_secs(20), || Ok((!broker.snapshot().is_running).then_some(())))?;
+    broker.keep_down()?;
     let store = broker.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     disk.lose_power(&store)?;
     let sent = traffic.driver().stop_producing(traffic.topic())?;

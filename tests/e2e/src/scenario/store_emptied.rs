@@ -32,8 +32,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let (master_address, emptied_pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("{} loses its disk", emptied_pod.name))?;
-    emptied_pod.block_restart();
-    emptied_pod.kill();
+    emptied_pod.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     let store = emptied_pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     empty_directory(&store)?;
@@ -47,8 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
     let (next_address, next_master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with one refilled member left", next_master.name))?;
-    next_master.block_restart();
-    next_master.kill();
+    next_master.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &next_address)?;
     traffic.await_acknowledgements()?;
     next_master.allow_restart();

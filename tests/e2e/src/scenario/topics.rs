@@ -39,8 +39,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_topics_created(&initial)?;
     let (_, master) = faults::await_master(&initial, BROKER_GROUP)?;
     let down_replica = initial.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
-    down_replica.block_restart();
-    down_replica.kill();
+    down_replica.keep_down()?;
     // While a replica is down, lower the queue count of `orders` and add the topic `late`.
     let upgraded = initial.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
     let is_created = || Ok(upgraded.pod_logs(upgraded.topics_job_name()?).contains("created topic late").then_some(()));

@@ -36,8 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let brokers = release.pods("broker-g1");
     let replicas: Vec<_> = brokers.into_iter().filter(|pod| pod.uid != master.uid).collect();
     for pod in &replicas {
-        pod.block_restart();
-        pod.kill();
+        pod.keep_down()?;
     }
     healthy_traffic.await_acknowledgements()?;
     let acknowledged = failing_traffic.acknowledged_during(Duration::from_secs(10))?;
@@ -45,8 +44,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one of three"))?;
     healthy_traffic.await_acknowledgements()?;
     // Without its last broker, the name servers no longer list the group.
-    master.block_restart();
-    master.kill();
+    master.keep_down()?;
     status::expect_problem(&release, "RMQ801", "Degraded: producers cannot send to `rocketmq-broker-g1`", measured)?;
     for pod in replicas.iter().chain([&master]) {
         pod.allow_restart();

@@ -14,7 +14,6 @@ use super::super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::super::proxies;
 use super::super::traffic::{ClientKind, Traffic, create_topic};
 use super::MONITORED_VALUES_ARGS;
-use crate::kubelet::pods::PodHandle;
 use crate::kubelet::volumes::node_disk_path;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -86,32 +85,27 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (_, disk_dir) = disks.iter().find(|(pod, _)| *pod == second_replica.name).context("a broker without a disk")?;
     fill_disk(disk_dir)?;
     for component in ["proxy", "controller"] {
-        kill_without_restart(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
+        release.pods(component).first().with_context(|| format!("no {component} runs"))?.keep_down()?;
     }
-    kill_without_restart(first_replica);
+    first_replica.keep_down()?;
     watcher.await_firing(SINGLE_FAULT_ALERTS, measured)?;
 
     log_progress("the second replica is down");
-    kill_without_restart(second_replica);
+    second_replica.keep_down()?;
     watcher.await_firing(REPLICAS_DOWN_ALERTS, measured)?;
 
     log_progress("the master is down");
-    kill_without_restart(&master);
+    master.keep_down()?;
     watcher.await_firing(NO_MASTER_ALERTS, measured)?;
 
     log_progress("everything is down");
     for component in ["proxy", "controller"] {
         for pod in release.pods(component) {
-            kill_without_restart(&pod);
+            pod.keep_down()?;
         }
     }
     watcher.await_firing(ALL_DOWN_ALERTS, measured)?;
     harness.testbed.force_drain_namespace(&release.namespace)
-}
-
-fn kill_without_restart(pod: &PodHandle) {
-    pod.block_restart();
-    pod.kill();
 }
 
 /// Returns each broker's Pod name and volume directory. Fails unless there are `count` brokers.

@@ -29,8 +29,7 @@ pub fn test_failover(
     let (address, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}, the master", master.name))?;
     let killed = Instant::now();
-    master.block_restart();
-    master.kill();
+    master.keep_down()?;
     let elected = faults::await_failover(release, BROKER_GROUP, &address);
     if elected.is_ok() {
         let seconds = killed.elapsed().as_secs();

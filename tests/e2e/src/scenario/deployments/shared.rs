@@ -55,8 +55,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault("the second cluster's master is killed")?;
     let master = host.with_admin_client(|cluster| cluster.wait_for_master(GUEST_GROUP, None, TIMEOUT))?;
     let pod = guest.pod_advertising(&master)?;
-    pod.block_restart();
-    pod.kill();
+    pod.keep_down()?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     faults::ensure_no_restart(&host, &restart_counts)?;

@@ -48,13 +48,11 @@ fn run_replicated(harness: &mut Harness, measured: &mut Measurements) -> Result<
             check_smoke_test(&release)?;
         }
         let master = release.pod("rocketmq-broker-0")?;
-        master.block_restart();
-        master.kill();
+        master.keep_down()?;
         send_messages(&traffic)?;
         traffic.await_consumed(2 * MESSAGE_COUNT)?;
         let slave = release.pod("rocketmq-broker-g1-1")?;
-        slave.block_restart();
-        slave.kill();
+        slave.keep_down()?;
         let alone = traffic.driver().send("orders", 3, Duration::from_secs(1), TIMEOUT)?;
         ensure!(alone.other_statuses.is_empty() == (acknowledge == "oneCopy"), "no slave: {}", alone.summary());
         master.allow_restart();

@@ -228,7 +228,7 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
 /// (RMQ801).
 fn check_no_quorum(status: &StatusPipeline, controllers: &[Arc<PodHandle>]) -> Result<StatusRun> {
     for pod in controllers {
-        keep_down(pod);
+        pod.keep_down()?;
     }
     let run = status.run_until("RMQ804", |run| run.has_finding("RMQ804", "error", "the controllers have no leader"))?;
     run.check("exit code 1 and no RMQ801", run.exit_code == EXIT_PROBLEM && !run.codes().contains(&"RMQ801"))?;
@@ -237,7 +237,7 @@ fn check_no_quorum(status: &StatusPipeline, controllers: &[Arc<PodHandle>]) -> R
 
 /// Kills the master while no election is possible, and checks that both faults are reported.
 fn check_no_master(status: &StatusPipeline, master: &PodHandle) -> Result<StatusRun> {
-    keep_down(master);
+    master.keep_down()?;
     let run = status.run_until("RMQ801 and RMQ804", |run| {
         run.has_finding("RMQ801", "error", &format!("`{BROKER_GROUP}` has no master"))
             && run.has_finding("RMQ804", "error", "the controllers have no leader")
@@ -275,7 +275,7 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
 
     let (_, leader) = faults::await_master(&release, BROKER_GROUP)?;
     let follower = release.pods("broker").into_iter().find(|pod| pod.uid != leader.uid).context("no follower")?;
-    keep_down(&follower);
+    follower.keep_down()?;
     let run = status.run_until("RMQ803 for the missing follower", |run| {
         run.has_finding("RMQ803", "warning", "has only 2 of 3 brokers registered")
     })?;
@@ -286,10 +286,4 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
     drop(traffic);
     follower.allow_restart();
     testbed.force_drain_namespace(namespace)
-}
-
-/// Kills a Pod's containers, and prevents their restart.
-fn keep_down(pod: &PodHandle) {
-    pod.block_restart();
-    pod.kill();
 }
