@@ -1,4 +1,4 @@
-//! `cargo xtask test clients`: checks that every program that `rmq client` prints compiles without edits.
+//! `cargo xtask prove clients`: checks that the programs of `rmq client` compile without edits.
 
 use anyhow::Result;
 
@@ -32,13 +32,29 @@ pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 10] = [
     ),
 ];
 
-/// Compiles every client program for `CLIENT_TEST_CLUSTERS`. Unchanged programs come from the cache.
+/// The clusters that [`run`] uses. They cover each language with and without accounts, and TLS.
+const SAMPLE_CLUSTERS: [&str; 4] = ["three-nodes", "proxies", "accounts", "acl"];
+
+/// Compiles the clients of [`SAMPLE_CLUSTERS`] that run outside Kubernetes.
 pub fn run() -> Result<()> {
+    compile_clients(&SAMPLE_CLUSTERS, &["outside"])
+}
+
+/// Compiles the clients of every cluster, for every location.
+pub fn run_all() -> Result<()> {
+    compile_clients(&CLIENT_TEST_CLUSTERS.map(|(name, ..)| name), &CLIENT_LOCATIONS)
+}
+
+/// Compiles the clients of the named clusters. Unchanged programs come from the cache.
+fn compile_clients(clusters: &[&str], locations: &[&str]) -> Result<()> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
     let mut count = 0;
-    for (_, arguments, languages) in CLIENT_TEST_CLUSTERS {
+    for (name, arguments, languages) in CLIENT_TEST_CLUSTERS {
+        if !clusters.contains(&name) {
+            continue;
+        }
         for language in languages {
-            for location in CLIENT_LOCATIONS {
+            for location in locations {
                 build_client(&rmq, arguments, location, language)?;
                 count += 1;
             }

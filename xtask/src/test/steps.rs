@@ -11,6 +11,7 @@ use crate::keys::{self, OutputMode};
 use crate::prerequisites::Prerequisite::{
     self, CCompiler, Go, Gpg, Jdk, Maven, Namespaces, Node, Npm, Python, RustToolchain, ShellCheck,
 };
+use crate::support::build::{self, Profile};
 use crate::support::npm;
 use crate::tools::go::{self, BuildMode};
 use crate::tools::go_oracle::{self, GoldenMode};
@@ -50,6 +51,7 @@ const RUST: &[Prerequisite] = &[RustToolchain, CCompiler];
 const RUST_AND_GO: &[Prerequisite] = &[RustToolchain, CCompiler, Go];
 /// The prerequisites of the steps that build, sign and test the Helm plugin packages.
 const PLUGIN_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Node, Npm, Gpg];
+const CLIENT_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm];
 
 /// The steps in execution order, fastest feedback first. To add a step, add a line.
 #[rustfmt::skip]
@@ -78,14 +80,16 @@ pub const STEPS: &[Step] = &[
     step("key-tables", Prove, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(OutputMode::Check)),
     step("config-reader", Prove, "RocketMQ reads every rendered config file as written", &[RustToolchain, CCompiler, Jdk, Maven], config_reader::run),
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
-    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
+    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher)
+        .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
     step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
     step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
     step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
     step("launcher", Prove, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
     step("faults", Prove, "full disks, bind mounts and immutable files cause no data loss", &[RustToolchain, CCompiler, Namespaces], launcher::faults::check),
-    step("judges", Prove, "the reference tools build", &[Go], tools::build_go_tools),
+    step("judges", Prove, "the reference tools build", &[Go], tools::build_go_tools)
+        .with_prefetch(tools::build_go_tools),
     step("corefile-words", Prove, "the known Corefile plugins and options match CoreDNS", &[Go], tools::coredns::check),
     step("helm-values", Prove, "values merge as in Helm 3 and 4", RUST_AND_GO, helm_values::run),
     step("helm-plugins", Prove, "the plugin packages work in Helm 3 and 4 as documented", PLUGIN_PREREQUISITES, helm_plugins::run),
@@ -98,7 +102,8 @@ pub const STEPS: &[Step] = &[
     step("kubectl-plugin", Prove, "`kubectl rmq` behaves like `rmq`, and tab completion works", RUST_AND_GO, kubectl_plugin::run),
     step("kustomize", Prove, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
-    step("clients", Prove, "every program that `rmq client` prints compiles", &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm], clients::run),
+    step("clients", ProveQuick, "the programs of `rmq client` compile in every language", CLIENT_PREREQUISITES, clients::run),
+    step("clients-all", ProveAll, "like `clients`, for every test cluster and client location", CLIENT_PREREQUISITES, clients::run_all),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
     step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, ACL, forwarding and an upgrade", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: the getting-started page, `--live`, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
