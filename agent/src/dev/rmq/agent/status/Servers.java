@@ -55,7 +55,7 @@ final class Servers {
                 failures.add(call, "skipped", "the collector reached its time limit");
                 return null;
             }
-            send(call, timeout(call));
+            send(call, timing.timeout(call.query));
             // A timeout of a forwarded request is the consumer's fault.
             boolean isForwarded = call.query == Query.GET_CONSUMER_RUNNING_INFO;
             if (!call.isAnswered() && call.isLate && !isForwarded) {
@@ -105,7 +105,7 @@ final class Servers {
         boolean isAbsent =
                 call.query == Query.GET_TOPIC_STATS_INFO && call.response.code == TOPIC_NOT_EXIST;
         if (!call.response.isSuccess() && !isOffline && !isAbsent) {
-            failures.add(call, hasResponded(call.address), timeout(call));
+            failures.add(call, hasResponded(call.address), timing.timeout(call.query));
             return null;
         }
         try {
@@ -124,11 +124,5 @@ final class Servers {
         if (call.isAnswered()) {
             responded.add(call.address);
         }
-    }
-
-    private int timeout(Call call) {
-        return call.query == Query.GET_CONSUMER_RUNNING_INFO
-                ? timing.clientTimeout
-                : timing.timeout;
     }
 }

@@ -2,11 +2,8 @@ package dev.rmq.agent.status;
 
 /** The collector's deadlines and intervals, in milliseconds. Tests shorten them. */
 final class Timing {
-    /** The deadline of one request. */
+    /** The deadline of most requests. */
     final int timeout;
-
-    /** The deadline of a request that a broker forwards to a consumer. */
-    final int clientTimeout;
 
     /** The interval between the two samples. */
     final int sampleInterval;
@@ -20,9 +17,22 @@ final class Timing {
         this.second = second;
         // A JVM's first TLS handshake is slow in a Pod with a low CPU limit.
         timeout = (usesTls ? 5 : 3) * second;
-        clientTimeout = 3 * second;
         sampleInterval = 2 * second;
         commitInterval = 6 * second;
+    }
+
+    /** Returns the deadline of one request. */
+    int timeout(Query query) {
+        switch (query) {
+            case GET_CONSUMER_RUNNING_INFO:
+                // The broker forwards this request to a consumer.
+                return 3 * second;
+            case GET_BROKER_RUNTIME_INFO:
+                // A 5.x broker scans its whole timer wheel, which takes seconds on a busy node.
+                return 9 * second;
+            default:
+                return timeout;
+        }
     }
 
     /** Returns the elapsed time after which a request is skipped. Later phases keep some time. */

@@ -95,6 +95,14 @@ public class CollectorTest {
     }
 
     @Test
+    public void waitsForTheStatisticsOfABusyBroker() throws IOException {
+        servers.statsMillis = 6 * servers.secondMillis;
+        assertEquals("", column(servers.collect(), "failures", "kind"));
+        servers.statsMillis = 10 * servers.secondMillis;
+        assertTrue(column(servers.collect(), "failures", "detail").contains("no response"));
+    }
+
+    @Test
     public void stopsAskingAMasterThatFreezes() throws IOException {
         servers.addGroups(names(100));
         servers.handle(MASTER, 208, request -> null);

@@ -37,6 +37,9 @@ final class FakeServers implements Transport {
     Function<String, List<String>> lookup = Collections::singletonList;
     int secondMillis = SECOND_MS;
 
+    /** A request for broker statistics times out if its deadline is shorter than this. */
+    int statsMillis;
+
     private final Map<String, Function<Request, Response>> scripts = new ConcurrentHashMap<>();
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inFlightOnMaster = new AtomicInteger();
@@ -134,7 +137,7 @@ final class FakeServers implements Transport {
         try {
             Response response =
                     scripts.getOrDefault(address + " " + request.code, any -> null).apply(request);
-            if (response == null) {
+            if (response == null || request.code == 28 && timeoutMillis < statsMillis) {
                 new Tasks().sleepUntil(timeoutMillis);
                 return Response.of(Outcome.NO_RESPONSE);
             }
