@@ -27,6 +27,11 @@ pub const SCENARIO: Scenario = Scenario {
 /// How long the external client is watched while the advertised node is off. None of its sends may succeed.
 const OUTAGE_TIME: Duration = Duration::from_secs(30);
 
+/// Without this, all name servers would start on the first node that is uncordoned, and could fail with it.
+const SEPARATE_NAME_SERVERS: &str = r#"namesrv.affinity={"podAntiAffinity": {
+    "requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": "kubernetes.io/hostname",
+        "labelSelector": {"matchLabels": {"app.kubernetes.io/component": "namesrv"}}}]}}"#;
+
 /// Powers off the node that the master advertises but does not run on. External clients must then fail to send,
 /// while in-cluster clients continue.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -53,7 +58,8 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     let class = format!("broker.persistence.storageClass={}", storage::SHARED_CLASS);
-    let release = Release::install(testbed, "unpinned", &["-f", "examples/three-nodes.yaml", "--set", &class])?;
+    let arguments = ["-f", "examples/three-nodes.yaml", "--set", &class, "--set-json", SEPARATE_NAME_SERVERS];
+    let release = Release::install(testbed, "unpinned", &arguments)?;
     // Broker `i` advertises `NODES[i]`, so open the nodes to the scheduler in a rotated order.
     for index in [1, 2, 0] {
         let (node, _) = NODES[index];
