@@ -51,8 +51,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     faults::await_healthy(&release, failing_group, BROKERS_PER_GROUP)?;
     failing_traffic.await_acknowledgements()?;
-    status::expect_healthy(&release, measured)?;
     failing_traffic.verify(measured)?;
     healthy_traffic.verify(measured)?;
+    // Under load, six brokers on two cores miss the deadlines of the health check.
+    status::expect_healthy(&release, measured)?;
     harness.delete_release(&release)
 }
