@@ -1,6 +1,6 @@
 //! Two broker groups: one stays writable while the other loses its quorum.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::Result;
 
@@ -29,12 +29,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_groups(&release, &BROKER_GROUPS, BROKERS_PER_GROUP, measured)?;
     let [healthy_group, failing_group] = BROKER_GROUPS;
     let healthy_traffic = Traffic::start(&release, healthy_group, &ClientKind::InCluster)?;
-    let failing_traffic = Traffic::start(&release, failing_group, &ClientKind::InCluster)?;
+    let mut failing_traffic = Traffic::start(&release, failing_group, &ClientKind::InCluster)?;
     healthy_traffic.await_acknowledgements()?;
     failing_traffic.await_acknowledgements()?;
     let (_, master) = faults::await_master(&release, failing_group)?;
     let brokers = release.pods("broker-g1");
     let replicas: Vec<_> = brokers.into_iter().filter(|pod| pod.uid != master.uid).collect();
+    let outage_start = Instant::now();
     for pod in &replicas {
         pod.keep_down()?;
     }
@@ -46,6 +47,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Without its last broker, the name servers no longer list the group.
     master.keep_down()?;
     status::expect_problem(&release, "RMQ801", "Degraded: producers cannot send to `rocketmq-broker-g1`", measured)?;
+    // The limit applies to the recovery, not to the time for which the test keeps the group down.
+    failing_traffic.max_send_gap += outage_start.elapsed();
     for pod in replicas.iter().chain([&master]) {
         pod.allow_restart();
     }
