@@ -142,7 +142,7 @@ impl PodHandle {
         self.block_restart();
         self.kill();
         let event = format!("end of {}", self.name);
-        wait_for(&event, Duration::from_mins(1), || Ok((!self.snapshot().is_running).then_some(())))
+        wait_for(&event, Duration::from_secs(20), || Ok((!self.snapshot().is_running).then_some(())))
     }
 
     /// Requests SIGSTOP or SIGCONT for all containers.
