@@ -1,4 +1,4 @@
-//! Samples the exhaustive sweeps, so that `cargo test` stays short. `RMQ_SWEEP=all` runs them whole, as CI does.
+//! Samples the exhaustive sweeps, so that `cargo test` stays short. `RMQ_SWEEP=all` runs them whole.
 
 /// A sample has about one case in this many.
 const SAMPLING_RATE: u64 = 12;

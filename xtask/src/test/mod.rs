@@ -159,8 +159,8 @@ mod tests {
         selected_step_names(&[], &scheduled).unwrap();
         let mut missing = selected_step_names(&[Suite::ProveAll], &[]).unwrap();
         missing.retain(|step| !scheduled.contains(step));
-        // .ci/run calls `cargo test` itself, and the workflow runs the scenarios in shards.
-        assert_eq!(missing, ["rmq", "e2e-all"]);
+        // The workflow runs the scenarios in shards.
+        assert_eq!(missing, ["e2e-all"]);
     }
 
     #[test]

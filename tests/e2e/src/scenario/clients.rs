@@ -118,10 +118,7 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
     let before = current_corefile(release)?;
     merge_and_load_corefile(release, &before, &["--strategy", "hosts"])?;
     run_all_clients(&clients(&hosts, "first"))?;
-    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
-    log_progress(&format!("kill -9 {}", pod.name));
-    pod.keep_down()?;
-    faults::await_failover(release, BROKER_GROUP, &master_address)?;
+    let pod = faults::kill_master(release, BROKER_GROUP)?;
     run_all_clients(&clients(&hosts, "second"))?;
     pod.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;

@@ -16,7 +16,7 @@ use crate::testbed::BROKERS_PER_GROUP;
 pub const UPGRADED: Scenario = Scenario {
     name: "upgraded-acl",
     description: "an ACL cluster from the last rmq without the ACL provider is upgraded under load; no message is lost",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run: |harness, measured| {
         let release = prepare(harness)?;
