@@ -61,9 +61,11 @@ pub const STEPS: &[Step] = &[
     step("rmq", ProveAll, "`cargo test` of rmq itself, with whole sweeps", RUST, rust::test_rmq_package),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
         .with_prefetch(|| go::ensure_installed("helm", go::HELM_4_PACKAGE, BuildMode::Unoptimised).map(drop)),
-    step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds),
     step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::check_user_tour)
         .with_prefetch(npm::install),
+    // The WASI module compiles for minutes on one core, so the earlier steps use the other cores meanwhile.
+    step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds)
+        .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
     step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::run_scenarios(&["master-killed"]))
         .with_prefetch(e2e::fetch_tools),
 
@@ -80,8 +82,7 @@ pub const STEPS: &[Step] = &[
     step("key-tables", Prove, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(OutputMode::Check)),
     step("config-reader", Prove, "RocketMQ reads every rendered config file as written", &[RustToolchain, CCompiler, Jdk, Maven], config_reader::run),
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
-    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher)
-        .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
+    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
     step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
     step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
