@@ -98,8 +98,8 @@ pub const STEPS: &[Step] = &[
     step("install-from-git", ProveAll, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::check_install_from_git),
     step("helm-plugins-dist", ProveAll, "like `helm-plugins`, with the release packages", PLUGIN_PREREQUISITES, helm_plugins::run_on_release_build),
     step("releases", ProveAll, "the release packages run on their platforms, and install as documented", dist::check::PREREQUISITES, dist::check::run),
-    step("helm-chart", ProveQuick, "the chart works in Helm 3 and 4, and passes every value to rmq", RUST_AND_GO, helm_chart::run),
-    step("helm-chart-all", ProveAll, "like `helm-chart`, with every value checked in both Helm versions", RUST_AND_GO, helm_chart::run_all),
+    step("helm-chart", ProveQuick, "the chart works in Helm 3 and 4 as documented", RUST_AND_GO, helm_chart::run),
+    step("helm-chart-all", ProveAll, "like `helm-chart`, and the chart passes every value to rmq", RUST_AND_GO, helm_chart::run_all),
     step("kubectl-plugin", Prove, "`kubectl rmq` behaves like `rmq`, and tab completion works", RUST_AND_GO, kubectl_plugin::run),
     step("kustomize", Prove, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
@@ -107,7 +107,7 @@ pub const STEPS: &[Step] = &[
     step("clients-all", ProveAll, "like `clients`, for every test cluster and client location", CLIENT_PREREQUISITES, clients::run_all),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
     step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, ACL and forwarding", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
-    step("real-nodes", Prove, "on a real kubelet and Java 8: the getting-started page, `--live`, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
+    step("real-nodes", Prove, "on a real kubelet and Java 8: a master is deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
     step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),
 ];

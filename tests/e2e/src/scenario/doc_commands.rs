@@ -17,21 +17,16 @@ use crate::report::measured::Measurements;
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
-/// Runs the commands that the README leads to. This scenario is in the default run, because users try them first.
+/// Runs the commands that the README leads to.
 pub const README_SCENARIO: Scenario = Scenario {
     name: "readme",
-    description: "real nodes: the getting-started page works, and `--live` agrees with the pipelines",
-    tier: RunTier::Always,
-    tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
-    run: |harness, measured| run_documented_commands(harness, measured, "readme", &[GETTING_STARTED]),
-};
-
-pub const GITOPS_SCENARIO: Scenario = Scenario {
-    name: "gitops",
-    description: "real nodes: the commands of the GitOps guide work",
+    description: "real nodes: the getting-started page and the GitOps guide work, and `--live` agrees with the pipelines",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
-    run: |harness, measured| run_documented_commands(harness, measured, "gitops", &["docs/guides/gitops.md"]),
+    run: |harness, measured| {
+        run_documented_commands(harness, measured, "readme", &[GETTING_STARTED])?;
+        run_documented_commands(harness, measured, "gitops", &["docs/guides/gitops.md"])
+    },
 };
 
 pub const SCENARIO: Scenario = Scenario {

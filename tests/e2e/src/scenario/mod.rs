@@ -265,7 +265,6 @@ pub const ALL: &[&Scenario] = &[
     &disk_lost::SCENARIO,
     &tasks::SCENARIO,
     &doc_commands::README_SCENARIO,
-    &doc_commands::GITOPS_SCENARIO,
     &doc_commands::SCENARIO,
 ];
 

@@ -13,14 +13,14 @@ struct ValueChange {
     is_rejected: bool,
 }
 
-/// Checks every value change with these Helm versions, in parallel. Returns the number of changes.
-pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
+/// Checks every value change with each Helm version, in parallel. Returns the number of changes.
+pub fn run(fixture: &Fixture) -> Result<usize> {
     let changes = read_value_changes()?;
     // A lower bound, so that the test cannot pass because most of the table was not read.
     ensure!(changes.len() > 150, "the table has {} rows", changes.len());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let check_shard = |first: usize| -> Result<()> {
-        changes.iter().skip(first).step_by(cores).try_for_each(|change| check_change(fixture, helms, change))
+        changes.iter().skip(first).step_by(cores).try_for_each(|change| check_change(fixture, change))
     };
     std::thread::scope(|scope| {
         let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || check_shard(first))).collect();
@@ -29,8 +29,8 @@ pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
     Ok(changes.len())
 }
 
-fn check_change(fixture: &Fixture, helms: &[Helm], change: &ValueChange) -> Result<()> {
-    for helm in helms {
+fn check_change(fixture: &Fixture, change: &ValueChange) -> Result<()> {
+    for helm in &fixture.helms {
         check_change_with_helm(fixture, helm, change)
             .with_context(|| format!("{} {}", helm.name, change.args.join(" ")))?;
     }

@@ -29,23 +29,22 @@ pub fn run_quick() -> Result<()> {
     check_invalid_values(helm, &fixture)
 }
 
-/// Checks the chart with both Helm versions. The value changes in tests/rules/flips.txt run only with Helm 3,
-/// because both versions share one template engine.
+/// Checks the chart with both Helm versions.
 ///
 /// Fails if the output differs from `rmq render`, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
-    let fixture = Fixture::new()?;
-    let helm_3_only = &fixture.helms[..1];
-    check_all(&fixture, helm_3_only)
+    check_chart(&Fixture::new()?)
 }
 
-/// Runs the same checks as [`run`], but tests the value changes with both Helm versions.
+/// Runs the checks of [`run`], and tests each value change in tests/rules/flips.txt.
 pub fn run_all() -> Result<()> {
     let fixture = Fixture::new()?;
-    check_all(&fixture, &fixture.helms)
+    check_chart(&fixture)?;
+    println!("    {} changed values", changes::run(&fixture)?);
+    Ok(())
 }
 
-fn check_all(fixture: &Fixture, helms_for_value_changes: &[Helm]) -> Result<()> {
+fn check_chart(fixture: &Fixture) -> Result<()> {
     for helm in &fixture.helms {
         let check = || -> Result<()> {
             helm.lint(&fixture.chart)?;
@@ -57,8 +56,7 @@ fn check_all(fixture: &Fixture, helms_for_value_changes: &[Helm]) -> Result<()> 
         };
         check().with_context(|| helm.name)?;
     }
-    let changes = changes::run(fixture, helms_for_value_changes)?;
-    println!("    {} examples, {changes} changed values", example_files()?.len());
+    println!("    {} examples", example_files()?.len());
     check_injected_faults(fixture)
 }
 
