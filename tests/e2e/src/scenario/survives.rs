@@ -157,9 +157,16 @@ const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 /// How long the test checks that nothing is acknowledged, if `rmq survives` predicts that sending stops.
 const OUTAGE_TIME: Duration = Duration::from_secs(25);
 
+/// The environment variable that names the case to start with, to resume a failed run.
+const FIRST_CASE_ENV_VAR: &str = "RMQ_E2E_FROM";
+
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let first_case = match std::env::var(FIRST_CASE_ENV_VAR) {
+        Ok(name) => CASES.iter().position(|case| case.name == name).context("there is no such case")?,
+        Err(_) => 0,
+    };
     harness.delete_shared_cluster()?;
-    for (number, case) in CASES.iter().enumerate() {
+    for (number, case) in CASES.iter().enumerate().skip(first_case) {
         let (release, input_arguments) = case.install(&harness.testbed, &format!("survives-{number}"))?;
         await_groups(&release, &[BROKER_GROUP], case.broker_count, measured)?;
         // The unhardened chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.

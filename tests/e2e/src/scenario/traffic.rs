@@ -42,7 +42,9 @@ const SEND_INTERVAL: Duration = Duration::from_millis(5);
 const QUEUES_PER_TOPIC: u32 = 4;
 
 /// How long to wait until every broker of a group has a new topic or consumer offset.
-const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
+///
+/// In `replicated` mode, a replica finds a restarted master within 30 s, and copies its topics every 63 s.
+const TOPIC_TIMEOUT: Duration = Duration::from_mins(2);
 /// The timeout for reading messages back. A new master may be rebuilding its consume queues, and consumers' routes can
 /// be stale.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
