@@ -79,7 +79,10 @@ export const tests = {
     await pasteIntoBox(page, `Defaulted container "toolbox" out of: toolbox\n${readRepoFile("tests/data/status/faulty-consumers-5.5.0.json")}`);
     await page.locator('#panel .health [data-code="RMQ809"]').waitFor();
     await page.locator("#panel .health").getByText("4 consumer groups have problems.").waitFor();
-    assert.match(await page.locator("#panel .health pre").first().innerText(), /^rocketmq-broker .* 2 of 2 /m);
+    const [answers, brokerGroups, consumerGroups] = await page.locator("#panel .health pre").allInnerTexts();
+    assert.match(answers, /^Are consumers keeping up\? +no$/m);
+    assert.match(brokerGroups, /^rocketmq-broker .* 2 of 2 /m);
+    assert.match(consumerGroups, /^blocked +354 /m);
     assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), "4");
     // Other input brings the map back.
     await loadThroughBox(page, NAME_SERVER_MANIFESTS);

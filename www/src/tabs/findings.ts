@@ -35,13 +35,13 @@ export function renderFindings(context: AppContext, findings: readonly Finding[]
   ];
 }
 
-/** Renders the report of `rmq status`: the verdict, the broker groups, the findings, and what was not checked. */
+/** Renders the report of `rmq status`: the verdict, the tables, the findings, and what was not checked. */
 export function renderStatus(context: AppContext, findings: readonly Finding[], { overview = "", coverage = "" }: Partial<ClusterStatus>): HTMLElement {
-  const [verdict = "", table = ""] = overview.split("\n\n");
+  const [verdict = "", ...tables] = overview.split("\n\n");
   const preformatted = (text: string) => text !== "" && h("pre", { tabindex: 0 }, text);
   return h("section", { class: "health" },
     h("h2", {}, context.t("clusterHealth")), verdict !== "" && h("p", {}, h("strong", {}, ...renderInlineCode(verdict))),
-    preformatted(table), ...renderNotes(context, findings), preformatted(coverage));
+    ...tables.map(preformatted), ...renderNotes(context, findings), preformatted(coverage));
 }
 
 /** Renders the findings, most severe first, each with a link to its line in the editor. */
