@@ -150,6 +150,13 @@ impl Release {
         rocketmq_labels.find_map(|labels| labels["app.kubernetes.io/version"].as_str()).unwrap_or("4.9.7")
     }
 
+    /// Returns true if the brokers elect their master, which they do in controller mode and with DLedger.
+    pub fn has_elections(&self) -> bool {
+        let files = self.objects.iter().filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
+        let mut lines = files.filter_map(Value::as_str).flat_map(str::lines);
+        lines.any(|line| ["enableControllerMode=true", "enableDLegerCommitLog=true"].contains(&line))
+    }
+
     /// Returns the running Pod of this name.
     pub fn pod(&self, name: &str) -> Result<Arc<PodHandle>> {
         self.testbed.kubelet.pod(&self.namespace, name).with_context(|| format!("no Pod {name} runs"))

@@ -41,10 +41,6 @@ const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
 const QUEUES_PER_TOPIC: u32 = 4;
 
-/// How long to wait until every broker of a group has a new topic or consumer offset.
-///
-/// In `replicated` mode, a replica finds a restarted master within 30 s, and copies its topics every 63 s.
-const TOPIC_TIMEOUT: Duration = Duration::from_mins(2);
 /// The timeout for reading messages back. A new master may be rebuilding its consume queues, and consumers' routes can
 /// be stale.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
@@ -84,7 +80,7 @@ impl<'a> Traffic<'a> {
 
     /// Creates a topic and starts an idle client.
     pub fn connect(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
-        Self::connect_to_topic(release, &create_topic(release, group, TOPIC_TIMEOUT)?, kind)
+        Self::connect_to_topic(release, &create_topic(release, group, sync_timeout(release))?, kind)
     }
 
     /// Starts an idle client for an existing topic.
@@ -141,12 +137,12 @@ impl<'a> Traffic<'a> {
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
         if let Some((_, offset)) = &self.idle_consumer_offset {
             let entries = slice::from_ref(offset);
-            let synced = self
-                .release
-                .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, entries, TOPIC_TIMEOUT));
+            let synced = self.release.with_admin_client(|cluster| {
+                topics::create_and_await_sync(cluster, group, entries, sync_timeout(self.release))
+            });
             Assertion::ConsumerOffsetsKept.label_error(synced)?;
         }
-        create_topics(self.release, group, slice::from_ref(&self.topic), TOPIC_TIMEOUT)
+        create_topics(self.release, group, slice::from_ref(&self.topic), sync_timeout(self.release))
     }
 
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
@@ -157,9 +153,9 @@ impl<'a> Traffic<'a> {
         let idle_group = format!("{}-resting", self.topic);
         let offset = MetadataEntry::consumer_offset(&self.topic, &idle_group);
         let entries = [MetadataEntry::consumer_group(&idle_group), offset.clone()];
-        let synced = self
-            .release
-            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, TOPIC_TIMEOUT));
+        let synced = self.release.with_admin_client(|cluster| {
+            topics::create_and_await_sync(cluster, group, &entries, sync_timeout(self.release))
+        });
         self.idle_consumer_offset = Some((group.to_owned(), offset));
         Assertion::ConsumerOffsetsKept.label_error(synced)
     }
@@ -199,7 +195,7 @@ impl<'a> Traffic<'a> {
     /// Starts `producer_count` producers at full speed, each on a new topic, and returns the topics.
     pub fn start_load(&self, group: &str, producer_count: usize) -> Result<Vec<String>> {
         let topics: Vec<String> = (0..producer_count).map(|_| unique_name("e2e-topic")).collect();
-        create_topics(self.release, group, &topics, TOPIC_TIMEOUT)?;
+        create_topics(self.release, group, &topics, sync_timeout(self.release))?;
         for topic in &topics {
             self.driver.start_producing(topic, Duration::ZERO, None)?;
         }
@@ -301,6 +297,13 @@ fn create_topics(release: &Release, group: &str, topics: &[String], timeout: Dur
     Assertion::TopicSynced.label_error(
         release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, timeout)),
     )
+}
+
+/// Returns how long to wait until every broker of a group has a new topic or consumer offset.
+///
+/// A replica with a fixed role finds a restarted master within 30 s, and copies its topics every 63 s.
+fn sync_timeout(release: &Release) -> Duration {
+    Duration::from_mins(if release.has_elections() { 1 } else { 2 })
 }
 
 /// Returns a topic's consumer group. All consumers of a group must subscribe to the same topics, so each topic has its

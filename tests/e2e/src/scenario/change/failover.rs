@@ -3,7 +3,6 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
-use serde_json::Value;
 
 use crate::release::Release;
 use crate::scenario::faults;
@@ -22,7 +21,7 @@ pub fn test_failover(
     broker_count: usize,
     notes: &mut Vec<String>,
 ) -> Result<()> {
-    if broker_count < 2 || !has_elections(release) {
+    if broker_count < 2 || !release.has_elections() {
         notes.push("failover: not tested, this cluster has none".to_owned());
         return Ok(());
     }
@@ -44,11 +43,4 @@ pub fn test_failover(
     elected?;
     faults::await_healthy(release, BROKER_GROUP, broker_count)?;
     traffic.await_acknowledgements()
-}
-
-/// Returns true if the brokers elect their master, which they do in controller mode and with DLedger.
-fn has_elections(release: &Release) -> bool {
-    let files = release.objects.iter().filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
-    let mut lines = files.filter_map(Value::as_str).flat_map(str::lines);
-    lines.any(|line| ["enableControllerMode=true", "enableDLegerCommitLog=true"].contains(&line))
 }
