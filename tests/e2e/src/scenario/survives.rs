@@ -165,6 +165,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         Ok(name) => CASES.iter().position(|case| case.name == name).context("there is no such case")?,
         Err(_) => 0,
     };
+    for case in &CASES[..first_case] {
+        measured.notes.push(format!("skipped because of {FIRST_CASE_ENV_VAR}: {}", case.name));
+    }
     harness.delete_shared_cluster()?;
     for (number, case) in CASES.iter().enumerate().skip(first_case) {
         let (release, input_arguments) = case.install(&harness.testbed, &format!("survives-{number}"))?;
