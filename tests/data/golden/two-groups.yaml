@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "0099c50ec1935319b57c55fe3eb48a5bcaff36f5c624b1e6bbd67f3616ebeb84"
+  # SHA-256: "4f653b270df6825cf706a43697a1d8fadce6cfd42a1ba97b67b942d38920579c"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

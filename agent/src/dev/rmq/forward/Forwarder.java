@@ -65,6 +65,7 @@ final class Forwarder implements Relay {
                 forwarder.gates.add(new Gate(forwarder, server, code, false));
             }
         }
+        forwarder.gates.forEach(Gate::startThreads);
         forwarder.dispatcher.setDaemon(true);
         forwarder.dispatcher.start();
         forwarder.release();

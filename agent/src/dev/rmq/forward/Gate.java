@@ -11,6 +11,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 
 /**
  * Passes one kind of request to RocketMQ's processor, or to the {@link Forwarder}.
@@ -58,6 +59,16 @@ final class Gate implements NettyRequestProcessor {
                 own == null ? server.getDefaultProcessorPair() : own;
         stock = pair.getObject1();
         executor = pair.getObject2();
+    }
+
+    /**
+     * A replica's pools are empty. Once it is the master, all forwarded requests arrive on one
+     * connection, where each would wait for the thread starts of those before it.
+     */
+    void startThreads() {
+        if (executor instanceof ThreadPoolExecutor) {
+            ((ThreadPoolExecutor) executor).prestartAllCoreThreads();
+        }
     }
 
     /**

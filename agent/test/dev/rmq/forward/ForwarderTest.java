@@ -33,10 +33,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 
 /** The forwarder between two of RocketMQ's remoting servers on loopback. */
 public class ForwarderTest implements LocalBroker {
@@ -53,7 +53,7 @@ public class ForwarderTest implements LocalBroker {
 
     private static final class Server implements NettyRequestProcessor {
         final List<String> received = new CopyOnWriteArrayList<>();
-        final ExecutorService executor = Executors.newSingleThreadExecutor();
+        final ThreadPoolExecutor executor = (ThreadPoolExecutor) Executors.newFixedThreadPool(1);
         final Semaphore permits = new Semaphore(1000);
         final NettyRemotingServer server;
         final String name;
@@ -120,6 +120,13 @@ public class ForwarderTest implements LocalBroker {
 
     @Override
     public void endLongPolls() {}
+
+    @Test
+    public void startsThreadsBeforeTheFirstRequest() {
+        assertEquals(0, successor.executor.getPoolSize());
+        Forwarder.install(this, upstream, Arrays.asList(successor.server));
+        assertEquals(1, successor.executor.getPoolSize());
+    }
 
     private Future<RemotingCommand> send(int code, int bytes) {
         RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
