@@ -4,6 +4,7 @@ use super::one_line;
 use crate::diagnostic::{Message, template};
 #[cfg(feature = "chinese")]
 use crate::i18n::{Language, chinese};
+use crate::post_render::LineCounts;
 
 /// Translates a text into the reader's language; `None` keeps the English text.
 pub type Translate = fn(&str) -> Option<String>;
@@ -56,11 +57,10 @@ impl Translator {
     }
 
     /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.
-    pub(super) fn format_change_value(self, value: Option<&str>) -> String {
+    pub(super) fn format_change_value(self, value: Option<&str>, line_counts: &LineCounts) -> String {
         let Some(value) = value else { return self.translate_text("nothing") };
-        // `PlannedChange` summarizes a multi-line value as "text with N lines", so match that string to translate it.
-        match value.strip_prefix("text with ").and_then(|rest| rest.strip_suffix(" lines")) {
-            Some(count) => self.format("text with {} lines", &[&one_line(count)]),
+        match line_counts.get(value) {
+            Some(count) => self.format("text with {} lines", &[&count.to_string()]),
             None => one_line(value),
         }
     }

@@ -31,6 +31,7 @@ use crate::k8s::documents::{self, Object};
 
 pub use checksum::Checksums;
 pub use config::Config;
+pub(crate) use plan::LineCounts;
 pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
 
 /// The condition under which a pass runs.

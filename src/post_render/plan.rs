@@ -1,5 +1,7 @@
 //! Records the plan for one object: the changes of each pass, their effects, and the changes that were skipped.
 
+use std::collections::BTreeMap;
+
 use crate::diagnostic::{Message, msg};
 use serde::Serialize;
 
@@ -43,6 +45,10 @@ pub struct PlannedChange {
     pub effect: Effect,
 }
 
+/// The line count behind each value of a [`PlannedChange`] that summarizes a text. Reports translate these values.
+/// `PlannedChange` cannot hold the count, because its fields are released.
+pub(crate) type LineCounts = BTreeMap<Box<str>, usize>;
+
 /// An object that a pass adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AddedObject {
@@ -72,6 +78,7 @@ pub struct ObjectPlan {
     pub left: Vec<Skipped>,
     /// The report entries for the added objects, in order.
     pub added: Vec<AddedObject>,
+    pub(super) line_counts: LineCounts,
     new_objects: Vec<Node>,
     changes: Vec<Change>,
     /// The object with all changes applied; `None` before the first change.
@@ -189,8 +196,9 @@ impl ObjectPlan {
             (before, after) => before.is_none() && after.is_none(),
         };
         if !is_same {
-            let display =
-                |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()).into());
+            let mut display = |node: Option<&Node>| {
+                node.map(|node| format_masked_value(&path, node, before.as_ref(), &mut self.line_counts).into())
+            };
             self.planned.push(PlannedChange {
                 pass,
                 path: path.to_string().into(),
@@ -240,14 +248,17 @@ impl ObjectPlan {
 const MAX_VALUE_CHARS: usize = 200;
 
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
-fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
+fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>, line_counts: &mut LineCounts) -> String {
     let path_keys =
         || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
     if path_keys().any(is_secret_name) {
         return MASK.to_owned();
     }
     if let Some(text) = node.as_str().filter(|text| text.contains('\n')) {
-        return format!("text with {} lines", text.lines().count());
+        let count = text.lines().count();
+        let summary = format!("text with {count} lines");
+        line_counts.insert(summary.as_str().into(), count);
+        return summary;
     }
     let mut text = write::flow(&without_secrets(path_keys().next_back().unwrap_or_default(), node));
     // Commands and environment variables can hold secrets. Mask everything except the tokens that the pass added.

@@ -1,5 +1,9 @@
 //! The `config-keys` pass.
 
+use rmq::i18n::Language;
+use rmq::output::report::{self, Translator};
+use rmq::{PostRenderConfig, RequestedRelease, Sources, pipeline};
+
 use crate::run::{Case, Expected, check_pass, indent, run_pass};
 
 /// Returns a broker with this image, and a ConfigMap with these lines as its broker.conf.
@@ -226,4 +230,21 @@ fn the_report_contains_no_config_values() {
     );
     let output = run_pass("config-keys", &stream);
     assert!(output.report.contains("aclSecretKey") && !output.report.contains("m4rk3r"), "{}", output.report);
+}
+
+#[test]
+fn the_chinese_report_translates_the_summary_of_a_config_file() {
+    let documents = broker_manifests(IMAGE_V4, "brokerName=a\nbrokerId=0\nisolateLogs=true");
+    let mut list = "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n".to_owned();
+    for object in documents.split("---\n") {
+        list += &indent(object, 2).replacen(' ', "-", 1);
+    }
+    for stream in [documents, list] {
+        let mut sources = Sources::new();
+        let file = sources.add("in.yaml", stream.as_str());
+        let config = PostRenderConfig { passes: vec!["config-keys".to_owned()], ..PostRenderConfig::default() };
+        let result = pipeline::post_render(&sources, file, &config, &RequestedRelease::default());
+        let text = report::text_in(&sources, &result, Translator::new(Language::Chinese));
+        assert!(text.contains("3 行文本") && text.contains("2 行文本"), "{text}");
+    }
 }

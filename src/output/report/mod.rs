@@ -14,12 +14,11 @@ use serde::Serialize;
 use super::json::{self, Finding};
 use super::positions::Positions;
 use super::{concise, one_line};
-use crate::analysis::discovery::DATA_LOSS_PREFIX;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report};
 use crate::k8s::documents::{Identity, Origin};
 use crate::pipeline::{ChangedObject, Expansion, PostRendered};
-use crate::post_render::{Effect, PlannedChange, Skipped};
+use crate::post_render::{Effect, LineCounts, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Edit};
 
 pub use super::translator::{Translate, Translator};
@@ -51,7 +50,7 @@ pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Tra
                 out.push("no changes were made", &[]);
             }
             rendered.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
-            rendered.objects.iter().for_each(|object| out.push_object(object));
+            rendered.objects.iter().for_each(|object| out.push_object(object, &rendered.line_counts));
         }
     }
     out.text
@@ -93,9 +92,10 @@ impl ReportWriter {
 
     /// Lists the workloads that were skipped because a restart would lose messages. The report starts with this list.
     fn push_skipped_restarts(&mut self, output: &PostRendered) {
+        let loss_reasons = output.loss_reasons();
         for object in &output.objects {
             let skipped_passes = &object.left;
-            if let Some(skipped) = skipped_passes.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
+            if let Some(skipped) = skipped_passes.iter().find(|skipped| loss_reasons.contains(skipped.why.as_str())) {
                 self.push(
                     "not restarted: {}: {}",
                     &[&object_label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
@@ -124,12 +124,12 @@ impl ReportWriter {
     }
 
     /// Appends one line for each changed field of an object, each object added for it, and each reason to skip a pass.
-    fn push_object(&mut self, object: &ChangedObject) {
+    fn push_object(&mut self, object: &ChangedObject, line_counts: &LineCounts) {
         let (label, translator) = (object_label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
             let path = one_line(&change.path);
-            let before = translator.format_change_value(change.before.as_deref());
-            let after = translator.format_change_value(change.after.as_deref());
+            let before = translator.format_change_value(change.before.as_deref(), line_counts);
+            let after = translator.format_change_value(change.after.as_deref(), line_counts);
             let reason = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
             let effect = translator.translate_text(describe_effect(change.effect));
             let args = [&label, &path, &before, &after, &reason.unwrap_or_default(), change.pass, &effect];

@@ -1,17 +1,16 @@
 //! Converts the post-render report into translated sections, one per object, for front ends such as the web UI.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
 use super::components::{EvidencePositions, components, evidence_text};
 use super::{Translator, skip_reasons};
-use crate::analysis::discovery::DATA_LOSS_PREFIX;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::Identity;
 use crate::output::one_line;
 use crate::pipeline::{ChangedObject, PostRendered};
-use crate::post_render::Effect;
+use crate::post_render::{Effect, LineCounts};
 
 /// All report entries for one object.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -93,9 +92,11 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
             section.is_rewritten |= reserialize_reason.is_some();
         });
     }
+    let loss_reasons = output.loss_reasons();
     for object in &output.objects {
-        sections
-            .update(&object.identity, object.origin.template(), |section| section.record_changes(object, translator));
+        sections.update(&object.identity, object.origin.template(), |section| {
+            section.record_changes(object, &output.line_counts, &loss_reasons, translator);
+        });
     }
     let (mut at_risk, rest): (Vec<Section>, Vec<Section>) =
         sections.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
@@ -126,11 +127,17 @@ impl Sections {
 }
 
 impl Section {
-    fn record_changes(&mut self, object: &ChangedObject, translator: Translator) {
+    fn record_changes(
+        &mut self,
+        object: &ChangedObject,
+        line_counts: &LineCounts,
+        loss_reasons: &BTreeSet<&str>,
+        translator: Translator,
+    ) {
         self.changes.extend(object.changes.iter().map(|change| Change {
             path: one_line(&change.path),
-            before: change.before.as_deref().map(|value| translator.format_change_value(Some(value))),
-            after: change.after.as_deref().map(|value| translator.format_change_value(Some(value))),
+            before: change.before.as_deref().map(|value| translator.format_change_value(Some(value), line_counts)),
+            after: change.after.as_deref().map(|value| translator.format_change_value(Some(value), line_counts)),
             why: change.why.as_ref().map(|why| translator.message(why)),
             pass: change.pass,
             effect: change.effect,
@@ -143,7 +150,7 @@ impl Section {
         self.skipped.extend(skip_reasons(object).into_iter().map(|(why, passes)| SkippedPasses {
             why: translator.message(why),
             passes,
-            risks_loss: why.starts_with(DATA_LOSS_PREFIX),
+            risks_loss: loss_reasons.contains(why.as_str()),
         }));
         let reserialize_reason = object.anew;
         self.is_rewritten |= reserialize_reason.is_some();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::k8s::documents::{self, CannotWrite, Document, EditedDocument, Identity, Object, Origin};
-use crate::post_render::{self, AddedObject, Context, ObjectPlan, Pass, PlannedChange, Skipped};
+use crate::post_render::{self, AddedObject, Context, LineCounts, ObjectPlan, Pass, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Change};
 use crate::yaml::{FieldPath, Node, write};
 
@@ -52,6 +52,7 @@ pub(super) struct DocumentResult<'a> {
     pub(super) added: String,
     /// The entries for the report.
     pub(super) objects: Vec<ChangedObject>,
+    pub(super) line_counts: LineCounts,
 }
 
 /// Plans and writes the changes of a document.
@@ -71,8 +72,10 @@ pub(super) fn apply_passes<'a>(
     let mut changes: Vec<Change> = Vec::new();
     let mut added = String::new();
     let mut list_lengths = BTreeMap::new();
+    let mut line_counts = LineCounts::new();
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
+        line_counts.extend(plan.line_counts.clone());
         let is_whole_document = object.path.steps().is_empty();
         if is_whole_document {
             added.extend(plan.new_objects().iter().map(|new| serialize_added_object(document, &origin, new)));
@@ -86,7 +89,7 @@ pub(super) fn apply_passes<'a>(
         ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, reserialize_reason)
     };
     let changed_objects = objects.iter().zip(plans).filter_map(report).collect();
-    Ok(DocumentResult { edited, added, objects: changed_objects })
+    Ok(DocumentResult { edited, added, objects: changed_objects, line_counts })
 }
 
 /// Writes the changes to a document. Returns `None` if there are none.

@@ -1,12 +1,16 @@
 //! The result of post-rendering.
 
+use std::collections::BTreeSet;
+
 use super::change::ChangedObject;
 use crate::analysis::discovery::Inventory;
 use crate::analysis::lint;
 use crate::cluster::model::Model;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
 use crate::k8s::documents::{Identity, Origin};
+use crate::post_render::LineCounts;
 use crate::yaml::edit::{CannotEdit, Edit};
 
 /// The post-rendered output, with a record of the changes.
@@ -22,9 +26,15 @@ pub struct PostRendered {
     pub objects: Vec<ChangedObject>,
     /// The edits, as byte ranges of the input. Expanded documents are not included.
     pub edits: Vec<Edit>,
+    pub(crate) line_counts: LineCounts,
 }
 
 impl PostRendered {
+    /// Returns the skip reasons which mean that a restart of the workload can lose data.
+    pub(crate) fn loss_reasons(&self) -> BTreeSet<&str> {
+        self.found.workloads.iter().filter_map(|workload| workload.loss.as_deref()).collect_set()
+    }
+
     /// Returns the segments of the output in order. `input` must be the text that was post-rendered.
     pub fn texts<'a>(&'a self, input: &'a str) -> impl DoubleEndedIterator<Item = &'a str> {
         self.segments.iter().map(|segment| match segment {
