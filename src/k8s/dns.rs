@@ -1,5 +1,7 @@
 //! The names of the cluster DNS: `[POD.]SERVICE[.NAMESPACE[.svc[.DOMAIN]]]`.
 
+use std::net::IpAddr;
+
 /// The DNS name of a Service or of a StatefulSet Pod.
 #[derive(Clone, Copy)]
 pub(crate) struct ServiceDnsName<'a> {
@@ -44,4 +46,12 @@ pub(crate) fn is_cluster_name(address: &str) -> bool {
         .trim_end_matches('.');
     ServiceDnsName::qualified(host).is_some()
         || [".svc", ".svc.cluster.local"].iter().any(|suffix| host.ends_with(suffix))
+}
+
+/// Returns true for `localhost`, a loopback address, or an unspecified address such as `0.0.0.0`. A client that
+/// connects to any of them reaches its own host.
+pub(crate) fn is_loopback(host: &str) -> bool {
+    let host = host.trim_matches(['[', ']']);
+    host.eq_ignore_ascii_case("localhost")
+        || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
 }

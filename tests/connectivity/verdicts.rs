@@ -198,3 +198,33 @@ fn a_restricted_verdict_names_the_allowed_clients_and_the_policy() {
     assert_eq!(json["isUnsure"], true);
     assert_eq!(json["onlyFrom"], serde_json::json!([{"namespaceSelector": "team=a"}]));
 }
+
+/// Each case is `(the brokers' variables, verdicts, whether lint reports RMQ203)`.
+#[test]
+fn lint_and_connectivity_read_the_same_name_server_list() {
+    let property = |name: &str, host: &str| format!("{{name: {name}, value: '-Drocketmq.namesrv.addr={host}:9876'}}");
+    let variable = |name: &str, value: &str| format!("{{name: {name}, value: '{value}'}}");
+    let cases = [
+        ([property("JAVA_OPT_EXT", "localhost"), property("_JAVA_OPTIONS", "namesrv")], "yes yes no", false),
+        ([property("JAVA_OPT_EXT", "namesrv"), property("_JAVA_OPTIONS", "localhost")], "no no no", true),
+        ([variable("LIST", "localhost:9876"), variable("NAMESRV_ADDR", "$(LIST)")], "no no no", true),
+        // A broker is not a Spring application.
+        (
+            [variable("ROCKETMQ_CONFIG_NAMESRVADDR", "namesrv:9876"), property("JAVA_OPT_EXT", "localhost")],
+            "no no no",
+            true,
+        ),
+        // No shell expands this reference.
+        ([variable("LIST", "namesrv:9876"), variable("NAMESRV_ADDR", "$LIST")], "may may no", false),
+    ];
+    for ([first, second], verdicts, is_reported) in cases {
+        let text = MANIFESTS
+            .replace("    namesrvAddr=namesrv:9876\n", "")
+            .replace("        env:\n", &format!("        env:\n        - {first}\n        - {second}\n"));
+        assert_eq!(verdict_summary(&analyze_connectivity(&text)), verdicts, "{first} {second}");
+        let mut sources = rmq::Sources::new();
+        let file = sources.add("cluster.yaml", text.as_str());
+        let findings = rmq::pipeline::lint(&sources, &[file]).findings;
+        assert_eq!(findings.iter().any(|finding| finding.code.number == 203), is_reported, "{first} {second}");
+    }
+}

@@ -187,7 +187,7 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     let has_acl = |server: &Server<'_>| {
         // `aclEnable` and `enableACL` work only in versions that read an ACL file. ACL 2.0 has its own key.
         let reads_file = server.component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
-        let key = if server.role() == Role::Proxy { "enableACL" } else { "aclEnable" };
+        let key = if server.role == Role::Proxy { "enableACL" } else { "aclEnable" };
         server.is_enabled("authenticationEnabled") || (reads_file && server.is_enabled(key))
     };
     let is_required = servers().any(has_acl);
@@ -210,10 +210,10 @@ fn has_unknown_jvm_options(server: &Server<'_>) -> bool {
 /// RocketMQ defaults to `permissive` with a self-signed certificate. That counts as no TLS, because clients cannot
 /// verify the certificate.
 fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
-    let accepts_clients = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
+    let accepts_clients = |server: &&Server<'_>| matches!(server.role, Role::NameServer | Role::Broker | Role::Proxy);
     // All Pods of a workload have the same JVM options.
     let servers = || topology.servers.iter().filter(|server| server.ordinal == 0).filter(accepts_clients);
-    let mode = |server: &Server<'_>| server.jvm_property("tls.server.mode=").map(|mode| mode.to_ascii_lowercase());
+    let mode = |server: &Server<'_>| server.jvm_property("tls.server.mode=").map(str::to_ascii_lowercase);
     if servers().any(|server| mode(server).as_deref() == Some("enforcing")) {
         return Tls::Required;
     }

@@ -27,7 +27,7 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
     let has_proxy = components.any(|component| {
         component.role == Role::Proxy || component.program().is_some_and(Program::is_broker_with_proxy)
     });
-    let listeners: &[Listener] = match server.role() {
+    let listeners: &[Listener] = match server.role {
         Role::Proxy => &[Listener::Main, Listener::Grpc],
         // A name server or broker with a proxy in its Pod is skipped: clients can connect to that proxy instead.
         Role::NameServer | Role::Broker if !has_proxy => &[Listener::Main],
@@ -36,7 +36,7 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
     let pod = Pod::new(server);
     // With `proxiesOnly`, `rmq` closes name servers and brokers to clients on purpose.
     let proxy = topology.servers_with_role(Role::Proxy).next();
-    if server.role() != Role::Proxy && proxy.is_some() && topology.is_rendered(server) {
+    if server.role != Role::Proxy && proxy.is_some() && topology.is_rendered(server) {
         return None;
     }
     let closed = |listener: &Listener| {
@@ -47,7 +47,7 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
         else {
             return None;
         };
-        Some(ClosedPort { role: server.role(), port, policy: policy.clone() })
+        Some(ClosedPort { role: server.role, port, policy: policy.clone() })
     };
     listeners.iter().map(closed).collect()
 }

@@ -34,7 +34,9 @@ impl<'a> Topology<'a> {
     /// Checks that at least one address in a broker's or proxy's name server list resolves to a name server.
     pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> CheckResult {
         let identity = &server.workload.identity;
-        let Some(list) = server.name_server_list() else {
+        // A reference that nothing expands is not an address.
+        let list = server.name_server_list().filter(|list| !list.starts_with('$') || list.contains(':'));
+        let Some(list) = list else {
             // Report a missing list only if both the config file and all environment variables are known.
             let is_environment_known = server.environment().is_some_and(|environment| !environment.has_more);
             let is_list_missing = server.has_readable_config() && is_environment_known;
@@ -46,7 +48,7 @@ impl<'a> Topology<'a> {
         if self.is_unreachable(server, &list, Role::NameServer) {
             return Some(blocked_by(reasons::NAME_SERVERS_UNREACHABLE, identity));
         }
-        if server.role() == Role::Broker && self.omits_name_servers(server, &list) {
+        if server.role == Role::Broker && self.omits_name_servers(server, &list) {
             return Some(maybe_blocked_by(reasons::PARTIAL_NAME_SERVER_LIST, identity));
         }
         // On the host network, the default `dnsPolicy` uses the node's resolver, which may not know cluster DNS names.
@@ -74,14 +76,14 @@ impl<'a> Topology<'a> {
             return false;
         };
         let mut servers = servers.iter().filter_map(|(index, _)| self.servers.get(*index));
-        servers.any(|server| server.role() == Role::NameServer && server.workload.count() > address_count)
+        servers.any(|server| server.role == Role::NameServer && server.workload.count() > address_count)
     }
 
     /// Returns true if no address in the semicolon-separated `list` can resolve to a server with this role.
     pub(super) fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
         // A controller can be embedded in a name server.
         let has_role = |(index, _): &(usize, u16)| {
-            self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role()))
+            self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role))
         };
         let misses_role = |address: &str| match self.resolve(from, address) {
             Resolution::Servers(servers) => !servers.iter().any(has_role),

@@ -81,14 +81,14 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
                 // An allowed connection has no responsible policy.
                 let Some(policy) = decision.policy() else { continue };
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
-                let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
+                let key = (from.component.workload, from.role, to.component.workload, link.role, port, is_certain);
                 let is_duplicate = !seen.insert(key);
                 if is_duplicate {
                     continue;
                 }
                 blocked.push(BlockedConnection {
                     from: from.workload.identity.clone(),
-                    from_role: from.role(),
+                    from_role: from.role,
                     to: to.workload.identity.clone(),
                     to_role: link.role,
                     port,
@@ -105,7 +105,7 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
 pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
     let (server_index, mut pairs) = (ServerIndex::new(topology), Vec::new());
     // Dashboards and exporters are skipped, because one instance can serve several clusters.
-    for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
+    for from in topology.servers.iter().filter(|server| !matches!(server.role, Role::Console | Role::Exporter)) {
         let links = server_index.required_links(topology, from);
         let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
         pairs.extend(targets.map(|to| [from.component.workload, to.component.workload]));
@@ -169,7 +169,7 @@ pub(super) fn decide_connection<'p>(
 impl<'a> ServerIndex<'a> {
     pub(super) fn new(topology: &Topology<'a>) -> Self {
         let mut server_index = Self::default();
-        let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role() == role);
+        let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role == role);
         for (index, server) in with_role(Role::NameServer) {
             server_index.name_servers_by_namespace.entry(server.namespace()).or_default().push(index);
         }
@@ -192,7 +192,7 @@ impl<'a> ServerIndex<'a> {
             let addresses = lists::peers(&list).map(|(_, address)| address);
             resolve_links(topology, from, addresses, role)
         };
-        match from.role() {
+        match from.role {
             Role::Broker => {
                 let mut links = self.name_server_links(topology, from);
                 if let Some(list) = from.setting("controllerAddr").filter(|_| from.is_enabled("enableControllerMode")) {

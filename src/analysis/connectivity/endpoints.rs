@@ -54,7 +54,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
 
     /// Returns the in-cluster and external addresses of one listener of a server; `None` if its port is unknown.
     fn endpoint(&self, server: &Server<'a>, listener: Listener) -> Option<Endpoint> {
-        let role = server.role();
+        let role = server.role;
         let port = server.port(listener)?;
         let (host, service_port) = self.internal_address(server, port);
         let pod = server.pod_name().unwrap_or_else(|| host.clone());
@@ -98,7 +98,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
 
     /// Returns a server's in-cluster host and the port that clients connect to. The host is `SERVICE` or `POD.SERVICE`.
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
-        let is_broker = server.role() == Role::Broker;
+        let is_broker = server.role == Role::Broker;
         // A broker that advertises the qualified name of a Service is reached through that Service.
         if is_broker
             && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised_host(server)
@@ -129,7 +129,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
     /// Returns true if clients reach a listener at the host that its server advertises. A proxy advertises only its
     /// remoting address. Its gRPC port shares that address, unless a different Service exposes it.
     fn uses_advertised_host(&self, server: &Server<'a>, listener: Listener, route: &ExternalRoute<'a>) -> bool {
-        match server.role() {
+        match server.role {
             Role::Proxy if listener == Listener::Grpc => {
                 let Some(remoting) = self.topology.external_route(server, Listener::Main) else { return false };
                 let is_same_service =
@@ -161,14 +161,14 @@ impl<'a> EndpointBuilder<'_, 'a> {
             starts_with_pod_name && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
         };
         let (name, address) = match self.topology.advertised_host(server) {
-            AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned_address()),
+            AdvertisedHost::Cluster(host, _) if server.role == Role::Broker => (Some(host), assigned_address()),
             AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned_address()),
             AdvertisedHost::External(host) if is_host(&host) && self.uses_advertised_host(server, listener, route) => {
                 (None, host)
             }
             _ => (None, assigned_address()),
         };
-        let node = match server.role() {
+        let node = match server.role {
             Role::Broker if is_node => server.node(),
             Role::Proxy if route.kind == RouteKind::NodePort && self.topology.is_rendered(server) => Some("any node"),
             _ => None,

@@ -82,7 +82,7 @@ fn check_write_path(topology: &Topology<'_>, peers: &Peers, blocked: &[BlockedCo
     });
     let mut checks = Vec::new();
     for (index, broker) in topology.servers.iter().enumerate() {
-        if broker.role() != Role::Broker || (broker.is_slave() && !broker.has_master_election()) {
+        if broker.role != Role::Broker || (broker.is_slave() && !broker.has_master_election()) {
             continue;
         }
         let (reason, denied) =
@@ -227,7 +227,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         if server.binds_loopback() {
             return Err(blocked_by(reasons::BINDS_LOOPBACK, identity));
         }
-        let is_broker = server.role() == Role::Broker;
+        let is_broker = server.role == Role::Broker;
         let reason = if is_broker { reasons::UNKNOWN_ADDRESS } else { reasons::UNKNOWN_PORT };
         let port = server.port(listener).ok_or_else(|| maybe_blocked_by(reason, identity))?;
         let external = self.topology.external_route(server, listener);
@@ -344,7 +344,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let route_check = match route.map(|route| route.kind) {
             None => risk_if(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_TRAFFIC_LOCAL),
             // A broker that is pinned to a node advertises that node, so `externalTrafficPolicy` does not matter.
-            Some(RouteKind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
+            Some(RouteKind::NodePort) if server.role == Role::Broker && server.is_pinned() => None,
             Some(RouteKind::NodePort) => risk_if(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
             Some(RouteKind::LoadBalancer) => self.check_source_ranges(service, is_in_cluster),
             Some(RouteKind::Host | RouteKind::ExternalIp) => None,
@@ -353,7 +353,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         // A broker that advertises an IP address must advertise that of its Service.
         let is_ip_mismatch = match (self.topology.advertised_host(server), service_ip) {
             (AdvertisedHost::External(host), Some(ip)) => {
-                server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip
+                server.role == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip
             }
             _ => false,
         };
@@ -388,8 +388,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         self.topology.backends(service).any(|other| {
             let is_same_pod = other.component.workload == server.component.workload && other.ordinal == server.ordinal;
             let has_same_role =
-                self.topology.inventory.components_of(other.workload).any(|component| component.role == server.role());
-            let can_replace_server = is_same_pod || (has_same_role && server.role() != Role::Broker);
+                self.topology.inventory.components_of(other.workload).any(|component| component.role == server.role);
+            let can_replace_server = is_same_pod || (has_same_role && server.role != Role::Broker);
             // A Pod without the named target port is not an endpoint.
             let is_endpoint = service_port.is_none_or(|port| other.target_port(port).is_some());
             is_endpoint && !can_replace_server

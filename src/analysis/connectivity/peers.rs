@@ -39,34 +39,34 @@ impl Peers {
         let mut peers = Self::default();
         let (mut listed_workloads, mut listed_servers) = (BTreeSet::new(), BTreeSet::new());
         for (index, from) in topology.servers.iter().enumerate() {
-            if matches!(from.role(), Role::Console | Role::Exporter) {
+            if matches!(from.role, Role::Console | Role::Exporter) {
                 continue;
             }
             let mut complete_lists = Vec::new();
             for (role, list) in address_lists(from) {
                 if topology.is_unreachable(from, &list, role) {
                     peers.outgoing.insert((index, role), Link::Broken);
-                } else if from.role() == Role::Broker && is_resolved(topology, from, &list) {
+                } else if from.role == Role::Broker && is_resolved(topology, from, &list) {
                     complete_lists.push(role);
                 }
             }
             for connection in server_index.required_links(topology, from) {
                 let Some(to) = topology.servers.get(connection.to) else { continue };
                 if complete_lists.contains(&connection.role) {
-                    listed_workloads.insert((to.component.workload, to.role(), connection.role));
+                    listed_workloads.insert((to.component.workload, to.role, connection.role));
                     listed_servers.insert((connection.to, connection.role));
                 }
                 let is_same_pod = from.component.workload == to.component.workload && from.ordinal == to.ordinal;
                 // The VIP port carries only metadata.
-                if (is_same_pod && from.role() == to.role())
+                if (is_same_pod && from.role == to.role)
                     || (connection.port.is_some() && connection.port == to.port(Listener::Vip))
                 {
                     continue;
                 }
                 let link = if is_same_pod { Link::Open } else { evaluate(policies, from, to, &connection) };
                 keep_best(&mut peers.outgoing, (index, connection.role), link);
-                if from.role() != Role::Proxy {
-                    keep_best(&mut peers.incoming, (connection.to, from.role()), link);
+                if from.role != Role::Proxy {
+                    keep_best(&mut peers.incoming, (connection.to, from.role), link);
                 }
             }
         }
@@ -75,7 +75,7 @@ impl Peers {
             topology.servers.iter().enumerate().filter(|(_, server)| (server.ordinal as usize) < MAX_FAN_OUT)
         {
             for role in [Role::NameServer, Role::Controller] {
-                if listed_workloads.contains(&(server.component.workload, server.role(), role))
+                if listed_workloads.contains(&(server.component.workload, server.role, role))
                     && !listed_servers.contains(&(index, role))
                 {
                     peers.incoming.insert((index, Role::Broker), Link::Broken);
@@ -91,7 +91,7 @@ impl Peers {
             let shares_pod = topology.inventory.components_of(server.workload).count() > 1;
             let mut worst = if server.binds_loopback() && !shares_pod { Link::Broken } else { Link::Open };
             // A fixed master keeps working without its slaves.
-            let needs_incoming = server.role() != Role::Broker || server.has_master_election();
+            let needs_incoming = server.role != Role::Broker || server.has_master_election();
             for role in [Role::NameServer, Role::Controller, Role::Broker] {
                 let incoming = self.incoming.get(&(index, role)).filter(|_| needs_incoming);
                 for link in self.outgoing.get(&(index, role)).into_iter().chain(incoming) {
@@ -123,7 +123,7 @@ fn keep_best(links: &mut BTreeMap<(usize, Role), Link>, key: (usize, Role), link
 
 fn address_lists(server: &Server<'_>) -> Vec<(Role, String)> {
     let mut lists = Vec::new();
-    if matches!(server.role(), Role::Broker | Role::Proxy) {
+    if matches!(server.role, Role::Broker | Role::Proxy) {
         lists.extend(server.name_server_list().map(|list| (Role::NameServer, list)));
     }
     if server.is_enabled("enableControllerMode") {
@@ -160,7 +160,7 @@ fn evaluate(policies: &Policies, from: &Server<'_>, to: &Server<'_>, connection:
         }
     }
     // Behind one Service address, only one controller receives a broker's heartbeats.
-    let is_balanced = from.role() == Role::Broker
+    let is_balanced = from.role == Role::Broker
         && connection.role == Role::Controller
         && to.workload.count() > 1
         && !from.is_enabled("fetchControllerAddrByDnsLookup")

@@ -98,7 +98,7 @@ impl<'a> Topology<'a> {
         if port_on_node.is_some() {
             let host_route = ExternalRoute { kind: RouteKind::Host, service: None, port: port_on_node };
             // Callers prefer earlier routes, and a broker on the host network is reached at its node.
-            if server.role() == Role::Broker && server.workload.is_on_host_network {
+            if server.role == Role::Broker && server.workload.is_on_host_network {
                 routes.insert(0, host_route);
             } else {
                 routes.push(host_route);
@@ -115,7 +115,7 @@ impl<'a> Topology<'a> {
         let routes = self.all_external_routes(server, port);
         let same_port = routes.iter().find(|route| route.port == Some(port)).copied();
         let any_port = || routes.iter().find(|route| route.port.is_some()).or(routes.first()).copied();
-        match (server.role(), listener) {
+        match (server.role, listener) {
             // With this key, the proxy advertises the port that the client used, so any port works.
             (Role::Proxy, Listener::Grpc) if server.is_enabled("useEndpointPortFromRequest") => any_port(),
             (Role::Proxy, Listener::Grpc) => same_port,
@@ -132,8 +132,8 @@ impl<'a> Topology<'a> {
     /// Returns the host that a server tells clients to connect to: a broker's `brokerIP1`, or a proxy's
     /// `remotingAccessAddr`.
     pub(super) fn advertised_host(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
-        let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
-        if server.role() == Role::Broker && !server.is_config_known {
+        let key = if server.role == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
+        if server.role == Role::Broker && !server.is_config_known {
             return AdvertisedHost::Unknown;
         }
         let Some(host) = server.setting(key) else {

@@ -6,7 +6,7 @@ use crate::analysis::discovery::server::{Server, has_placeholder};
 use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered_by_rmq};
 use crate::cluster::Role;
 use crate::cluster::reach::Position;
-use crate::k8s::dns::ServiceDnsName;
+use crate::k8s::dns::{ServiceDnsName, is_loopback};
 use crate::yaml::Node;
 
 /// The maximum number of Services, peers or list entries considered per Pod. The limit keeps the running time linear.
@@ -121,7 +121,7 @@ impl<'a> Topology<'a> {
     }
 
     pub(super) fn servers_with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
-        self.servers.iter().filter(move |server| server.role() == role)
+        self.servers.iter().filter(move |server| server.role == role)
     }
 
     /// Returns the parsed object at a path in the input.
@@ -190,6 +190,17 @@ impl<'a> Topology<'a> {
             .find(|name| name.service.is_some())
     }
 
+    /// Returns true if no other process shares the server's network namespace.
+    fn runs_alone(&self, server: &Server<'a>) -> bool {
+        let pod = self.object(&server.workload.place).and_then(|object| server.pod_spec(object));
+        // An init container with a restart policy is a sidecar.
+        pod.is_some_and(|pod| {
+            pod.containers().len() == 1 && pod.init_containers().all(|init| init.get("restartPolicy").is_none())
+        }) && !server.workload.is_on_host_network
+            && server.program().is_some()
+            && server.shell_script().is_none()
+    }
+
     /// Resolves `host:port` as the server `from` would.
     pub(super) fn resolve(&self, from: &Server<'a>, address: &str) -> Resolution {
         if has_placeholder(address) {
@@ -197,6 +208,9 @@ impl<'a> Topology<'a> {
         }
         let Some((host, port)) = address.trim().rsplit_once(':') else { return Resolution::Unknown };
         let Ok(port) = port.parse::<u16>() else { return Resolution::Unknown };
+        if is_loopback(host) && self.runs_alone(from) && !from.may_listen_on(port) {
+            return Resolution::Unreachable;
+        }
         let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
             // A missing Service is certain to be a fault only if the input should contain it.

@@ -4,17 +4,20 @@ use std::borrow::Cow;
 use std::net::IpAddr;
 
 use crate::analysis::discovery::{
-    Config, DiscoveredComponent, ELECTION_KEYS, Environment, Image, Inventory, Labels, ListenPorts, POD_NAME, Service,
-    ServicePort, Variable, Workload,
+    Config, DiscoveredComponent, ELECTION_KEYS, Environment, Image, Inventory, Labels, ListenPorts, POD_NAME, Program,
+    Service, ServicePort, Variable, Workload,
 };
 use crate::cluster::{Listener, Role};
+use crate::k8s::view::PodSpec;
 use crate::rocketmq::jvm;
 use crate::rocketmq::lists;
 use crate::rocketmq::{Version, ports};
+use crate::yaml::Node;
 
 /// A RocketMQ process. A StatefulSet has one `Server` per Pod; other workloads have one for all their Pods.
 pub(crate) struct Server<'a> {
     inventory: &'a Inventory,
+    pub(crate) role: Role,
     pub(crate) component: &'a DiscoveredComponent,
     pub(crate) workload: &'a Workload,
     pub(crate) ordinal: u32,
@@ -26,6 +29,16 @@ pub(crate) struct Server<'a> {
     pub(crate) is_config_known: bool,
 }
 
+/// Where a server gets a setting from.
+pub(crate) enum ValueSource<'a> {
+    /// An option of the RocketMQ program.
+    Option,
+    ConfigFile,
+    Variable(&'a Variable),
+    /// A JVM option on the command line.
+    CommandLine,
+}
+
 impl<'a> Server<'a> {
     pub(crate) fn new(
         inventory: &'a Inventory,
@@ -35,18 +48,49 @@ impl<'a> Server<'a> {
     ) -> Self {
         let configured_ports = inventory.listen_ports(component, ordinal);
         let is_config_known = configured_ports.is_some();
-        let mut server =
-            Self { inventory, component, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
+        let mut server = Self {
+            inventory,
+            role: component.role,
+            component,
+            workload,
+            ordinal,
+            services: Vec::new(),
+            ports: Vec::new(),
+            is_config_known,
+        };
         server.ports = configured_ports.unwrap_or_else(|| server.inferred_ports());
         server
     }
 
-    pub(crate) fn role(&self) -> Role {
-        self.component.role
+    pub(crate) fn image(&self) -> Option<&'a Image> {
+        self.component.image()
+    }
+
+    pub(crate) fn version(&self) -> Option<Version> {
+        self.image()?.version()
+    }
+
+    /// Returns the RocketMQ program that the container starts, such as `mqbroker`, if it is known.
+    pub(crate) fn program(&self) -> Option<&'a Program> {
+        self.component.program()
+    }
+
+    /// Returns the script of `sh -c`, if the command has that form.
+    pub(crate) fn shell_script(&self) -> Option<&'a str> {
+        Some(self.component.container.as_ref()?.start.line.as_ref()?.text.as_str())
     }
 
     pub(crate) fn namespace(&self) -> Option<&'a str> {
         self.workload.identity.namespace.as_deref()
+    }
+
+    /// Returns the Pod spec in `object`, the manifest of the server's workload.
+    pub(crate) fn pod_spec(&self, object: &'a Node) -> Option<PodSpec<'a>> {
+        let mut path = self.component.container.as_ref()?.path.clone();
+        // Drop the container's index and the `containers` key.
+        path.pop()?;
+        path.pop()?;
+        Some(PodSpec::new(object.at(&path)?))
     }
 
     /// Returns the name of the Pod, if it is stable.
@@ -116,8 +160,8 @@ impl<'a> Server<'a> {
 
     /// Returns true if the server accepts connections only from its own Pod. RocketMQ 4 ignores `bindAddress`.
     pub(crate) fn binds_loopback(&self) -> bool {
-        matches!(self.role(), Role::Broker | Role::NameServer)
-            && self.component.image().and_then(Image::version).is_none_or(Version::is_v5)
+        matches!(self.role, Role::Broker | Role::NameServer)
+            && self.version().is_none_or(Version::is_v5)
             && self.setting("bindAddress").is_some_and(|host| {
                 host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
             })
@@ -151,35 +195,61 @@ impl<'a> Server<'a> {
         self.inventory.node_of(self.workload, self.ordinal)
     }
 
-    /// Returns the name server addresses from the first source that sets them. The order is: the `-n` option, the
-    /// config file, environment variables, JVM properties.
+    /// Returns the name server addresses that the server uses.
     pub(crate) fn name_server_list(&self) -> Option<String> {
+        Some(self.choose_name_server_list(self.setting("namesrvAddr").as_deref())?.0.to_owned())
+    }
+
+    /// Returns the name server addresses from the first source that sets them. The order is: the `-n` option, the
+    /// config file (`configured`), environment variables, JVM properties.
+    pub(crate) fn choose_name_server_list<'s>(
+        &'s self,
+        configured: Option<&'s str>,
+    ) -> Option<(&'s str, ValueSource<'a>)> {
+        const PROPERTIES: [&str; 3] = ["namesrv.addr=", "config.namesrvAddr=", "config.namesrvAddrs="];
         let environment = self.environment()?;
-        let option = || self.component.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
-        let variable = || {
-            let names = ["NAMESRV_ADDR", "ROCKETMQ_CONFIG_NAMESRVADDR"];
-            names.into_iter().find_map(|name| Some(environment.get(name)?.text().to_owned()))
-        };
-        let property = || self.jvm_property("namesrv.addr=").or_else(|| self.jvm_property("config.namesrvAddr="));
-        let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
-        // The whole list can be a reference to a variable: `$NAME`, `${NAME}` or `$(NAME)`.
-        if let Some(reference) = list.strip_prefix('$')
-            && let Some(referenced) = environment.get(reference.trim_matches(['{', '}', '(', ')']))
+        let (list, source) = if let Some(list) =
+            self.program().and_then(|program| program.option(&["-n", "--namesrvAddr"]))
         {
-            return Some(referenced.text().to_owned());
+            (list, ValueSource::Option)
+        } else if let Some(list) = configured {
+            return Some((list, ValueSource::ConfigFile));
+        } else if let Some(variable) = environment.variables.iter().rfind(|variable| self.holds_name_servers(variable))
+        {
+            (variable.text(), ValueSource::Variable(variable))
+        } else {
+            PROPERTIES.iter().find_map(|prefix| self.find_jvm_property(prefix))?
+        };
+        // The kubelet expands `$(NAME)`. Only a shell expands `$NAME` and `${NAME}`.
+        if let Some(reference) = list.strip_prefix('$')
+            && (reference.starts_with('(') || self.shell_script().is_some())
+            && let Some(variable) = environment.get(reference.trim_matches(['{', '}', '(', ')']))
+        {
+            return Some((variable.text(), ValueSource::Variable(variable)));
         }
-        Some(list)
+        Some((list, source))
+    }
+
+    /// Accepts `NAMESRV_ADDR` or, in a Spring application, any spelling of `rocketmq.config.namesrvAddr`.
+    fn holds_name_servers(&self, variable: &Variable) -> bool {
+        variable.name == "NAMESRV_ADDR"
+            || (matches!(self.role, Role::Console | Role::Exporter)
+                && variable.name.replace(['_', '.'], "").to_ascii_lowercase().starts_with("rocketmqconfignamesrvaddr"))
     }
 
     /// Returns the last value of a JVM system property. `prefix` is the property name followed by `=`.
-    pub(crate) fn jvm_property(&self, prefix: &str) -> Option<String> {
+    pub(crate) fn jvm_property(&self, prefix: &str) -> Option<&'a str> {
+        Some(self.find_jvm_property(prefix)?.0)
+    }
+
+    fn find_jvm_property(&self, prefix: &str) -> Option<(&'a str, ValueSource<'a>)> {
         let environment = self.environment()?;
+        let variables = environment.variables.iter().map(|variable| (variable.text(), ValueSource::Variable(variable)));
+        let command_line = environment.words.iter().map(|word| (word.as_str(), ValueSource::CommandLine));
         // The JVM applies `_JAVA_OPTIONS` after its command line, and the last value wins.
-        let early_variables = environment.variables.iter().filter(|variable| variable.name != "_JAVA_OPTIONS");
-        let command_line = environment.words.iter().map(|word| word.as_str());
-        let late_variables = environment.variables.iter().filter(|variable| variable.name == "_JAVA_OPTIONS");
-        let texts = early_variables.map(Variable::text).chain(command_line).chain(late_variables.map(Variable::text));
-        texts.rev().find_map(|text| jvm::property(text, prefix)).map(str::to_owned)
+        let last = environment.get("_JAVA_OPTIONS").map(|variable| (variable.text(), ValueSource::Variable(variable)));
+        let texts = variables.chain(command_line).chain(last);
+        texts.rev().find_map(|(text, source)| Some((jvm::property(text, prefix)?, source)))
     }
 
     /// Infers the server's ports from config keys and defaults. Used if [`Inventory::listen_ports`] returns `None`.
@@ -198,7 +268,7 @@ impl<'a> Server<'a> {
             let id = self.setting("controllerDLegerSelfId");
             Some((Listener::Controller, lists::peer_port(&self.setting("controllerDLegerPeers")?, id.as_deref())?))
         };
-        let ports = match self.role() {
+        let ports = match self.role {
             Role::NameServer => vec![
                 configured_or_default(Listener::Main, "listenPort", ports::NAME_SERVER),
                 if self.is_enabled("enableControllerInNamesrv") { controller() } else { None },

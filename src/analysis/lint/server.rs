@@ -1,22 +1,24 @@
-//! One RocketMQ process in one container, with its manifest and its config.
+//! Extends discovery's view of a server with its manifest, its scripts and the locations of its settings.
+
+use std::ops::Deref;
 
 use super::settings::ServerConfig;
+use crate::analysis::discovery::server::{self, ValueSource};
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Container, DiscoveredComponent, Environment, Image, Inventory, LaunchMethod, Program, Scripts, ServicePort,
-    Workload, is_rendered_by_rmq,
+    Container, DiscoveredComponent, Environment, Inventory, LaunchMethod, Scripts, is_rendered_by_rmq,
 };
 use crate::cluster::Role;
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::view::{self, PodSpec, WorkloadKind};
-use crate::rocketmq::Version;
 use crate::yaml::Node;
 
-/// One RocketMQ process in one container, with its manifests, scripts and effective config.
+/// The roles that connect to name servers.
+pub(super) const NAME_SERVER_CLIENTS: &[Role] = &[Role::Broker, Role::Proxy, Role::Console, Role::Exporter];
+
+/// The server in a workload's first Pod, with the manifest and scripts. `config` covers all Pods of the workload.
 pub(super) struct Server<'a> {
-    pub(super) role: Role,
-    pub(super) component: &'a DiscoveredComponent,
-    pub(super) workload: &'a Workload,
+    discovered: server::Server<'a>,
     /// The manifest of the workload.
     pub(super) object: &'a Node,
     pub(super) pod: PodSpec<'a>,
@@ -26,6 +28,14 @@ pub(super) struct Server<'a> {
     pub(super) environment: &'a Environment,
     pub(super) scripts: Scripts,
     pub(super) config: ServerConfig,
+}
+
+impl<'a> Deref for Server<'a> {
+    type Target = server::Server<'a>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.discovered
+    }
 }
 
 impl<'a> Server<'a> {
@@ -39,31 +49,26 @@ impl<'a> Server<'a> {
     ) -> Option<Self> {
         let workload = inventory.workload(component)?;
         let container = component.container.as_ref()?;
-        let mut path = container.path.clone();
-        // Drop the container's index and the `containers` key to get the path of the Pod spec.
-        path.pop()?;
-        path.pop()?;
-        let pod = PodSpec::new(object.at(&path)?);
+        let discovered = server::Server::new(inventory, component, workload, 0);
+        let pod = discovered.pod_spec(object)?;
         let container_spec = view::Container::new(object.at(&container.path)?);
         let scripts = inventory.scripts(component, pod.node());
         let config = ServerConfig::from_component(inventory, sources, component, &scripts);
         let environment = &container.environment;
-        Some(Self {
-            role: component.role,
-            component,
-            workload,
-            object,
-            pod,
-            container,
-            container_spec,
-            environment,
-            scripts,
-            config,
-        })
+        Some(Self { discovered, object, pod, container, container_spec, environment, scripts, config })
     }
 
-    pub(super) fn namespace(&self) -> Option<&'a str> {
-        self.workload.identity.namespace.as_deref()
+    /// Returns the effective name server list, with its location. Start scripts may have written it to the config.
+    pub(super) fn located_name_server_list(&self) -> Option<(&str, Option<Location>)> {
+        let configured = self.config.get("namesrvAddr").map(|entry| &entry.value);
+        let (list, source) = self.choose_name_server_list(configured.map(|value| value.as_str()))?;
+        let location = match source {
+            ValueSource::Option => self.argument_location(list),
+            ValueSource::ConfigFile => configured?.location,
+            ValueSource::Variable(variable) => variable.location,
+            ValueSource::CommandLine => self.command_location(),
+        };
+        Some((list, location))
     }
 
     pub(super) fn is_broker(&self) -> bool {
@@ -92,24 +97,6 @@ impl<'a> Server<'a> {
     /// settings explicitly in the values.
     pub(super) fn is_rendered_by_rmq(&self) -> bool {
         is_rendered_by_rmq(self.object)
-    }
-
-    pub(super) fn image(&self) -> Option<&'a Image> {
-        self.component.image()
-    }
-
-    pub(super) fn version(&self) -> Option<Version> {
-        self.image()?.version()
-    }
-
-    /// Returns the RocketMQ program that the container starts, such as `mqbroker`, if it is known.
-    pub(super) fn program(&self) -> Option<&'a Program> {
-        self.component.program()
-    }
-
-    /// Returns the script of `sh -c`, if the command has that form.
-    pub(super) fn shell_script(&self) -> Option<&'a str> {
-        self.container.start.line.as_ref().map(|line| line.text.as_str())
     }
 
     /// Returns the RocketMQ directory of an official image whose version is known.
@@ -166,11 +153,6 @@ impl<'a> Server<'a> {
     /// Returns the first `hostPort` field of the container.
     pub(super) fn host_port(&self) -> Option<&'a Node> {
         self.container_spec.ports().iter().find_map(|port| port.get("hostPort"))
-    }
-
-    /// Returns the container port that a Service port targets.
-    pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
-        self.container.target_port(port)
     }
 
     /// Returns true for a Deployment whose rolling update starts the new Pod before the old one has terminated.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
+use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
     Config, ConfigEntries, ConfigLocator, ConfigText, Container, DiscoveredComponent, ELECTION_KEYS, Inventory,
@@ -156,11 +157,6 @@ fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<JsonSyntaxE
     let error = file.json_error()?;
     let location = ConfigLocator::new(sources, file).line(error.line);
     Some(JsonSyntaxError { location, is_truncated: error.is_truncated })
-}
-
-/// Returns true if `text` contains a variable or a template placeholder.
-pub(super) fn has_placeholder(text: &str) -> bool {
-    text.contains(['$', '{', '<', '%', '@', '`'])
 }
 
 /// Returns the config entries that no script modifies, plus the entries that scripts write once with a literal value.

@@ -29,14 +29,6 @@ pub(crate) fn is_ip_address(host: &str) -> bool {
     host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
 }
 
-/// Returns true for `localhost`, a loopback address, or an unspecified address such as `0.0.0.0`. A client that
-/// connects to any of them reaches its own host.
-pub(crate) fn is_loopback(host: &str) -> bool {
-    let host = host.trim_matches(['[', ']']);
-    host.eq_ignore_ascii_case("localhost")
-        || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
-}
-
 /// Returns true for a placeholder that was not replaced by a host, such as `x.x.x.x`, `<your IP>` or `NODE_IP`.
 /// The placeholder can also be in braces, as in `{公网IP}`.
 pub(crate) fn is_placeholder(host: &str) -> bool {

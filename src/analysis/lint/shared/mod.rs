@@ -8,7 +8,6 @@ pub(super) mod exposure;
 pub(super) mod harmful_setting;
 pub(super) mod hosts;
 pub(super) mod memory;
-pub(super) mod name_servers;
 pub(super) mod ports;
 pub(super) mod programs;
 pub(super) mod raft;

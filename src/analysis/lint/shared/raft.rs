@@ -1,6 +1,7 @@
 //! The peer lists of DLedger brokers and of controllers.
 
-use crate::analysis::lint::settings::{ServerConfig, has_placeholder};
+use crate::analysis::discovery::server::has_placeholder;
+use crate::analysis::lint::settings::ServerConfig;
 use crate::cluster::{ConfigEntry, Role};
 
 /// For a Raft peer, returns the name of the key that holds its own ID, and the config entry that lists all peers.

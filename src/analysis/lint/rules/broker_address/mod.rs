@@ -2,7 +2,8 @@
 //! network.
 
 use super::{Check, LintContext, Rule, Server, ServerConfig, inside_address};
-use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::discovery::server::has_placeholder;
+use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
 use crate::cluster::{ConfigEntry, Role};

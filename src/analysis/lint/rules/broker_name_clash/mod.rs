@@ -11,9 +11,9 @@ use super::{
     version_unfit,
 };
 use crate::analysis::discovery::FileId;
-use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::discovery::server::has_placeholder;
+use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::BROKER_ROLES;
-use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::cluster::model::{Group, Model};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
@@ -147,8 +147,8 @@ fn image_or_script_registration<'a>(context: &LintContext<'a>, server: &Server<'
         return None;
     }
     let name = config.value("brokerName")?;
-    let name_servers = name_server_list(server)?.list;
-    Some(Registration { name: name.to_owned(), id: id.to_owned(), name_servers })
+    let (name_servers, _) = server.located_name_server_list()?;
+    Some(Registration { name: name.to_owned(), id: id.to_owned(), name_servers: name_servers.to_owned() })
 }
 
 /// Detects two files in one `ConfigMap` with the same broker name and ID.

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Check, LintContext, Rule};
-use crate::analysis::lint::settings::has_placeholder;
-use crate::analysis::lint::shared::name_servers::name_server_list;
+use crate::analysis::discovery::server::has_placeholder;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::dns;
@@ -22,14 +21,15 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
     for server in
         context.servers_with_role(Role::Broker).filter(|server| !context.pod_has_role(server, Role::NameServer))
     {
-        let (Some(cluster), Some(name_servers)) = (server.config.get("brokerClusterName"), name_server_list(server))
+        let (Some(cluster), Some((name_servers, location))) =
+            (server.config.get("brokerClusterName"), server.located_name_server_list())
         else {
             continue;
         };
         // A short DNS name resolves differently in each namespace.
         let namespace =
-            if lists::addresses(&name_servers.list).any(dns::is_cluster_name) { None } else { server.namespace() };
-        let list_key = format!("{:?} {}", namespace, name_servers.list.trim());
+            if lists::addresses(name_servers).any(dns::is_cluster_name) { None } else { server.namespace() };
+        let list_key = format!("{:?} {}", namespace, name_servers.trim());
         let name = cluster.value.trim();
         let first = *first_cluster_by_list.entry(list_key).or_insert(name);
         if first != name && !has_placeholder(name) && !has_placeholder(first) {
@@ -38,7 +38,7 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
                 name,
                 first
             );
-            let location = cluster.value.location.or(name_servers.location);
+            let location = cluster.value.location.or(location);
             findings.push(
                 Diagnostic::warning(CODE, message).at(location).help("run separate name servers for each cluster"),
             );

@@ -1,11 +1,12 @@
 //! A Pod on the host network that cannot resolve the Service name of its name servers.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::settings::has_placeholder;
-use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
-use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, name_server_list};
+use crate::analysis::discovery::server::has_placeholder;
+use crate::analysis::lint::server::NAME_SERVER_CLIENTS;
+use crate::analysis::lint::shared::hosts::is_ip_address;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::k8s::dns;
+use crate::k8s::dns::is_loopback;
 use crate::rocketmq::lists;
 use crate::yaml::Node;
 
@@ -29,7 +30,8 @@ fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
             && !has_placeholder(host)
             && (!host.contains('.') || dns::is_cluster_name(host))
     };
-    let needs_cluster_dns = name_server_list(server)?.list.split(',').flat_map(lists::addresses).any(is_cluster_name);
+    let needs_cluster_dns =
+        server.located_name_server_list()?.0.split(',').flat_map(lists::addresses).any(is_cluster_name);
     let uses_cluster_dns = server.pod.get("dnsPolicy").and_then(Node::as_str) == Some("ClusterFirstWithHostNet");
     let message = "this Pod cannot resolve Service names: with `hostNetwork`, it uses the node's DNS";
     (needs_cluster_dns && !uses_cluster_dns).then(|| {

@@ -1,9 +1,10 @@
 //! A `brokerIP1` or `brokerIP2` that is a loopback address.
 
 use super::{Check, Rule, ServerConfig, Suppression, broker_address};
-use crate::analysis::lint::shared::hosts::{is_loopback, is_placeholder};
+use crate::analysis::lint::shared::hosts::is_placeholder;
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::dns::is_loopback;
 
 pub(crate) const CODE: Code = Code { number: 510, name: "loopback-address" };
 

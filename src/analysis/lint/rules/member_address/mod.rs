@@ -1,11 +1,12 @@
 //! A Raft peer or controller address that is missing or unreachable.
 
 use super::{Check, LintContext, Rule, Server, ServerConfig};
-use crate::analysis::lint::settings::has_placeholder;
+use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::hosts::{AddressProblem, is_loopback, pod_name_problem, service_name_problem};
+use crate::analysis::lint::shared::hosts::{AddressProblem, pod_name_problem, service_name_problem};
 use crate::analysis::lint::shared::raft::peer_list;
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::dns::is_loopback;
 use crate::rocketmq::Version;
 use crate::rocketmq::lists;
 

@@ -3,9 +3,10 @@
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::harmful_setting::version_may_be_at_least;
-use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
+use crate::analysis::lint::shared::hosts::is_ip_address;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::k8s::dns;
+use crate::k8s::dns::is_loopback;
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 517, name: "metrics-address" };

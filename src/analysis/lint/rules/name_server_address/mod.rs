@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server, ServerConfig};
+use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::discovery::{NodeConstraint, Service, Workload};
-use crate::analysis::lint::settings::{Completeness, has_placeholder};
-use crate::analysis::lint::shared::hosts::{
-    AddressProblem, is_loopback, is_placeholder, parse_dns_name, pod_name_problem,
-};
-use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
+use crate::analysis::lint::server::NAME_SERVER_CLIENTS;
+use crate::analysis::lint::settings::Completeness;
+use crate::analysis::lint::shared::hosts::{AddressProblem, is_placeholder, parse_dns_name, pod_name_problem};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::dns::ServiceDnsName;
+use crate::k8s::dns::is_loopback;
 use crate::k8s::view::Container;
 use crate::rocketmq::lists;
 use crate::rocketmq::ports;
@@ -44,7 +44,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
         || is_folded
         || server.environment.has_more
         || server.has_custom_scripts()
-        || name_server_list(server).is_some()
+        || server.located_name_server_list().is_some()
     {
         return None;
     }
@@ -74,16 +74,16 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 
 /// Reports the first problem of a server's name server list: its syntax, an unreachable address, or a missing address.
 fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let NameServerList { list, location } = name_server_list(server)?;
+    let (list, location) = server.located_name_server_list()?;
     let address_problems = || {
-        lists::addresses(&list).filter(|address| !has_placeholder(address)).find_map(|address| {
+        lists::addresses(list).filter(|address| !has_placeholder(address)).find_map(|address| {
             let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
             address_problem(context, server, host, port.parse().unwrap_or(ports::NAME_SERVER))
         })
     };
-    let problem = syntax_problem(server.role, &list)
+    let problem = syntax_problem(server.role, list)
         .or_else(address_problems)
-        .or_else(|| incomplete_list_problem(context, server, &list))?;
+        .or_else(|| incomplete_list_problem(context, server, list))?;
     Some(problem_to_finding(problem, location))
 }
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{Service, ServicePort};
-use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Message, msg, nearest};

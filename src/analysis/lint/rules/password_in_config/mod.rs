@@ -5,7 +5,7 @@
 
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::discovery::is_rendered_by_rmq;
-use crate::analysis::lint::settings::has_placeholder;
+use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::load::kind::{SECRET_KEY_VARIABLE, is_acl_file};
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{Cluster, ConfigEntry, Role};

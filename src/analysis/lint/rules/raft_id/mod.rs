@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server, ServerConfig, Suppression, broker_address, member_address};
 use crate::analysis::discovery::Config;
-use crate::analysis::lint::settings::{Completeness, has_placeholder};
+use crate::analysis::discovery::server::has_placeholder;
+use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::analysis::lint::shared::raft::peer_list;
 use crate::cluster::Role;

@@ -1,7 +1,6 @@
 //! A StatefulSet whose `serviceName` names no Service.
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::lint::shared::name_servers::name_server_list;
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
@@ -33,7 +32,7 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
     });
     let is_name_server_address = servers
         .iter()
-        .any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod_dns_name)));
+        .any(|other| other.located_name_server_list().is_some_and(|(list, _)| list.contains(&pod_dns_name)));
     let headless = context.inventory.services_of(server.workload).find(|service| service.is_headless);
     // The `name-server-address` rule reports a name server address that uses the missing Service.
     if is_name_server_address && headless.is_none() {
