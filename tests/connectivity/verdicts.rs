@@ -216,6 +216,7 @@ fn lint_and_connectivity_read_the_same_name_server_list() {
         ),
         // No shell expands this reference.
         ([variable("LIST", "namesrv:9876"), variable("NAMESRV_ADDR", "$LIST")], "may may no", false),
+        ([variable("LIST", "gone.mq.svc:9876"), variable("NAMESRV_ADDR", "$LIST")], "no no no", false),
     ];
     for ([first, second], verdicts, is_reported) in cases {
         let text = MANIFESTS

@@ -34,8 +34,10 @@ impl<'a> Topology<'a> {
     /// Checks that at least one address in a broker's or proxy's name server list resolves to a name server.
     pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> CheckResult {
         let identity = &server.workload.identity;
-        // A reference that nothing expands is not an address.
-        let list = server.name_server_list().filter(|list| !list.starts_with('$') || list.contains(':'));
+        // A reference that nothing expands counts as a missing list, unless it is certain to fail.
+        let list = server.name_server_list().filter(|list| {
+            !list.starts_with('$') || list.contains(':') || self.is_unreachable(server, list, Role::NameServer)
+        });
         let Some(list) = list else {
             // Report a missing list only if both the config file and all environment variables are known.
             let is_environment_known = server.environment().is_some_and(|environment| !environment.has_more);
@@ -81,6 +83,8 @@ impl<'a> Topology<'a> {
 
     /// Returns true if no address in the semicolon-separated `list` can resolve to a server with this role.
     pub(super) fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
+        // A reference to unreachable addresses fails whether or not it is expanded.
+        let list = from.referenced_variable(list).map_or(list, |variable| variable.text());
         // A controller can be embedded in a name server.
         let has_role = |(index, _): &(usize, u16)| {
             self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role))

@@ -221,13 +221,17 @@ impl<'a> Server<'a> {
             PROPERTIES.iter().find_map(|prefix| self.find_jvm_property(prefix))?
         };
         // The kubelet expands `$(NAME)`. Only a shell expands `$NAME` and `${NAME}`.
-        if let Some(reference) = list.strip_prefix('$')
-            && (reference.starts_with('(') || self.shell_script().is_some())
-            && let Some(variable) = environment.get(reference.trim_matches(['{', '}', '(', ')']))
+        if (list.starts_with("$(") || self.shell_script().is_some())
+            && let Some(variable) = self.referenced_variable(list)
         {
             return Some((variable.text(), ValueSource::Variable(variable)));
         }
         Some((list, source))
+    }
+
+    /// Returns the variable that `text` refers to as `$NAME`, `${NAME}` or `$(NAME)`.
+    pub(crate) fn referenced_variable(&self, text: &str) -> Option<&'a Variable> {
+        self.environment()?.get(text.strip_prefix('$')?.trim_matches(['{', '}', '(', ')']))
     }
 
     /// Accepts `NAMESRV_ADDR` or, in a Spring application, any spelling of `rocketmq.config.namesrvAddr`.
