@@ -3,7 +3,7 @@
 use super::Listener;
 use super::{ExternalAddress, Fact};
 use crate::macros::string_enum;
-use crate::rocketmq::ports;
+use crate::rocketmq::{Version, ports};
 
 string_enum! {
     /// The kind of address in `brokerIP1`, which name servers return to every client.
@@ -71,13 +71,19 @@ pub struct Member {
 }
 
 impl BrokerGroup {
-    /// Returns the replication or Raft port, which is the same for all replicas; `None` in standalone mode.
+    /// Returns the replication or Raft port of the first replica; `None` in standalone mode.
     pub fn copy_port(&self) -> Option<(Listener, u32)> {
         match self.replication {
             Replication::Controller | Replication::Replicated => Some((Listener::Replication, self.copy_port)),
             Replication::Dledger(_) => Some((Listener::Raft, self.copy_port)),
             Replication::Standalone => None,
         }
+    }
+
+    /// Returns a broker's replication or Raft port. It follows the main port in versions that ignore `haListenPort`.
+    pub(crate) fn copy_port_of(&self, member: &Member, version: Version) -> u32 {
+        let is_derived = !matches!(self.replication, Replication::Dledger(_)) && !version.reads_ha_listen_port();
+        if is_derived { member.port.saturating_add(1) } else { self.copy_port }
     }
 
     /// Returns a broker's VIP port, which the other replicas use to sync topics. Returns `None` in standalone mode.

@@ -18,7 +18,8 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     let (port, ordinal) = (member.port.to_string(), member.ordinal.to_string());
     let raft_id = format!("n{}", member.ordinal);
     let required_replicas = WriteQuorum::from(cluster).needs;
-    let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
+    let replication_port = group.copy_port_of(member, *cluster.version).to_string();
+    let min_replicas = required_replicas.to_string();
     let name_servers = &cluster.name_servers;
     // During a migration, brokers also register with the name servers of the other cluster.
     let other_cluster = name_servers.joined.iter().filter(|_| cluster.is_migrating()).map(|address| address.as_str());

@@ -228,6 +228,23 @@ fn values_and_manifests_agree_for_each_override() {
     }
 }
 
+/// Before 5.1.1, RocketMQ ignores `haListenPort` and replicates on the port after the master's.
+#[test]
+fn network_policies_allow_the_replication_port_of_each_version() {
+    for (example, settings, expected) in [
+        ("minimal", "mode: replicated, version: 5.0.0", "yes yes no"),
+        ("by-address", "mode: replicated, version: 4.9.7", "yes yes yes"),
+        ("by-address", "mode: replicated, version: 5.1.0", "yes yes yes"),
+        ("by-address", "mode: controller, version: 5.1.0", "yes yes yes"),
+        ("by-address", "mode: controller, version: 5.1.1", "yes yes yes"),
+    ] {
+        let overlay = format!("{{{settings}, broker: {{port: 30111}}, networkPolicy: {{enabled: true}}}}");
+        let values = apply_overrides(&read_example(example), &[&overlay]);
+        assert!(assert_parity_if_renders(&values), "{values}");
+        assert_eq!(verdict_summary(&analyze_connectivity(&values)), expected, "{values}");
+    }
+}
+
 #[test]
 fn patches_change_the_verdict_for_values() {
     for (patch, name, expected) in PATCH_CASES {

@@ -63,7 +63,8 @@ impl From<&Cluster> for Access {
         let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
         let brokers = members.map(|(group, member)| {
             let vip_port = group.vip_port(member).map(|port| (Listener::Vip, port));
-            let replication_port = group.copy_port();
+            let replication_port =
+                group.copy_port().map(|(listener, _)| (listener, group.copy_port_of(member, *cluster.version)));
             broker_endpoint(cluster, member, vip_port.into_iter().chain(replication_port).collect())
         });
         Self {

@@ -4,7 +4,7 @@ use minijinja::context;
 
 use super::metadata::{Metadata, selector, string_map_subtree, string_map_yaml};
 use super::{ObjectRenderer, object};
-use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Role, naming};
+use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
@@ -128,6 +128,11 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
     let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
     let replication_port = group.copy_port().map(|(_, port)| port);
     ports.extend(replication_port.map(|port| (port, same_group)));
+    // The controllers can elect any broker, and each may have a replication port of its own.
+    if matches!(group.replication, Replication::Controller) {
+        let others = group.members.iter().map(|member| group.copy_port_of(member, *cluster.version));
+        ports.extend(others.filter(|port| *port != group.copy_port).map(|port| (port, same_group)));
+    }
     ports.extend(cluster.metrics_port(group).map(|port| (port, IngressPeer::AllPods)));
     ports
 }
