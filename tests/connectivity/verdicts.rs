@@ -223,6 +223,9 @@ fn lint_and_connectivity_read_the_same_name_server_list() {
             .replace("    namesrvAddr=namesrv:9876\n", "")
             .replace("        env:\n", &format!("        env:\n        - {first}\n        - {second}\n"));
         assert_eq!(verdict_summary(&analyze_connectivity(&text)), verdicts, "{first} {second}");
+        let with_unknown_variables =
+            text.replace("        env:\n", "        envFrom: [{secretRef: {name: other}}]\n        env:\n");
+        assert_eq!(verdict_summary(&analyze_connectivity(&with_unknown_variables)), verdicts, "{first} {second}");
         let mut sources = rmq::Sources::new();
         let file = sources.add("cluster.yaml", text.as_str());
         let findings = rmq::pipeline::lint(&sources, &[file]).findings;

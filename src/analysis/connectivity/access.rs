@@ -4,7 +4,7 @@ use super::endpoints::EndpointBuilder;
 use super::route::RouteKind;
 use super::topology::Topology;
 use crate::analysis::discovery::server::{Server, has_placeholder};
-use crate::analysis::discovery::{Image, Service, Workload, is_rendered_by_rmq};
+use crate::analysis::discovery::{Service, Workload, is_rendered_by_rmq};
 use crate::clients::connectivity::Assumptions;
 use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Endpoint, Tls};
@@ -186,7 +186,7 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     let servers = || topology.servers_with_role(Role::Broker).chain(topology.servers_with_role(Role::Proxy));
     let has_acl = |server: &Server<'_>| {
         // `aclEnable` and `enableACL` work only in versions that read an ACL file. ACL 2.0 has its own key.
-        let reads_file = server.component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
+        let reads_file = server.version().is_none_or(Version::reads_acl_file);
         let key = if server.role == Role::Proxy { "enableACL" } else { "aclEnable" };
         server.is_enabled("authenticationEnabled") || (reads_file && server.is_enabled(key))
     };

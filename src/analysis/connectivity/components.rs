@@ -34,21 +34,20 @@ impl<'a> Topology<'a> {
     /// Checks that at least one address in a broker's or proxy's name server list resolves to a name server.
     pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> CheckResult {
         let identity = &server.workload.identity;
-        // A reference that nothing expands counts as a missing list, unless it is certain to fail.
-        let list = server.name_server_list().filter(|list| {
-            !list.starts_with('$') || list.contains(':') || self.is_unreachable(server, list, Role::NameServer)
-        });
-        let Some(list) = list else {
+        let Some(list) = server.name_server_list() else {
             // Report a missing list only if both the config file and all environment variables are known.
             let is_environment_known = server.environment().is_some_and(|environment| !environment.has_more);
             let is_list_missing = server.has_readable_config() && is_environment_known;
             return is_list_missing.then(|| maybe_blocked_by(reasons::NO_NAME_SERVER_LIST, identity));
         };
+        if self.has_name_servers && self.is_unreachable(server, &list, Role::NameServer) {
+            return Some(blocked_by(reasons::NAME_SERVERS_UNREACHABLE, identity));
+        }
+        if list.starts_with('$') && !list.contains(':') {
+            return Some(maybe_blocked_by(reasons::UNKNOWN_NAME_SERVER_LIST, identity));
+        }
         if !self.has_name_servers {
             return None;
-        }
-        if self.is_unreachable(server, &list, Role::NameServer) {
-            return Some(blocked_by(reasons::NAME_SERVERS_UNREACHABLE, identity));
         }
         if server.role == Role::Broker && self.omits_name_servers(server, &list) {
             return Some(maybe_blocked_by(reasons::PARTIAL_NAME_SERVER_LIST, identity));

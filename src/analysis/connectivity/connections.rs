@@ -9,6 +9,7 @@ use super::topology::{MAX_FAN_OUT, Resolution, Topology};
 use crate::analysis::discovery::ObjectPath;
 use crate::analysis::discovery::server::Server;
 use crate::cluster::{Listener, Role};
+use crate::k8s::dns;
 use crate::k8s::documents::Identity;
 use crate::rocketmq::lists;
 use crate::rocketmq::ports;
@@ -228,7 +229,7 @@ impl<'a> ServerIndex<'a> {
     fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let list = from.name_server_list().unwrap_or_default();
         let links = resolve_links(topology, from, lists::addresses(&list), Role::NameServer);
-        if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
+        if !links.is_empty() || dns::is_loopback(lists::host(&list)) {
             return links;
         }
         let in_namespace =

@@ -228,6 +228,17 @@ pub(super) const NO_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
     remedy: Some(Localized("set `namesrvAddr` or `NAMESRV_ADDR`", "设置 `namesrvAddr` 或 `NAMESRV_ADDR`")),
 };
 
+pub(super) const UNKNOWN_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "this workload's name server list refers to a variable that may be unset or left unexpanded",
+        "该工作负载的 NameServer 列表引用了变量，而该变量可能未设置或不会被展开",
+    ),
+    remedy: Some(Localized(
+        "set the variable in `env`, and refer to it as `$(NAME)`",
+        "在 `env` 中设置该变量，并以 `$(NAME)` 的形式引用",
+    )),
+};
+
 pub(super) const NAME_SERVERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     text: Localized(
         "no address in this workload's name server list resolves to a name server",
