@@ -567,7 +567,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "4f653b270df6825cf706a43697a1d8fadce6cfd42a1ba97b67b942d38920579c"
+  # SHA-256: c67a65d07eb4e2b9a3dd77e8d2c71ee1053bcef31399d4697d552f793183d7c4
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -66,7 +66,7 @@ public class OffsetSyncTest {
                 new Group(
                         "b1",
                         new Properties(),
-                        Collections.singletonList(new Member("b0", "b0", "b0", 10911))));
+                        Collections.singletonList(new Member("b0", "b0", "b0", 10911, 10912))));
     }
 
     private static String table(int entries) {

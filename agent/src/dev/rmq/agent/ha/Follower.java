@@ -44,7 +44,7 @@ final class Follower {
         // thread from its 5 s back-off. The elected broker must not get its own address: a master
         // that replicates from itself accepts no replica.
         boolean isElected = master.advertised.equals(broker.advertised);
-        String address = isElected ? "" : master.host + ":" + machine.group.haPort;
+        String address = isElected ? "" : master.haAddress;
         requests.add(Requests.replicateFrom(state.master, isElected ? UNUSABLE_ADDRESS : ""));
         requests.add(Requests.replicateFrom(state.master, address));
         advance();

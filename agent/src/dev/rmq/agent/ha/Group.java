@@ -21,7 +21,6 @@ public final class Group {
     /** The loopback address of this Pod's broker. */
     public final String local;
 
-    final String haPort;
     final int minInSyncReplicas;
 
     /** How long a send waits for replicas before it fails. */
@@ -45,7 +44,6 @@ public final class Group {
         nameServers = addresses(config, "namesrvAddr");
         controllers = addresses(config, "controllerAddr");
         local = "127.0.0.1:" + self.port;
-        haPort = config.getProperty("haListenPort");
         minInSyncReplicas = number(config, "minInSyncReplicas", 1);
         slaveTimeoutMillis = number(config, "slaveTimeout", 3000);
         haHeartbeatMillis = number(config, "haSendHeartbeatInterval", 5000);
@@ -61,7 +59,8 @@ public final class Group {
                 pod,
                 config.getProperty("brokerIP1"),
                 config.getProperty("brokerIP2"),
-                number(config, "listenPort", 10911));
+                number(config, "listenPort", 10911),
+                number(config, "haListenPort", 10912));
     }
 
     /** Like RocketMQ, falls back to the default if the value is not a number. */

@@ -15,12 +15,16 @@ public final class Member {
 
     public final int port;
 
+    /** Where replicas connect. Before RocketMQ 5.1.1, its port can differ between members. */
+    final String haAddress;
+
     /** Creates a member from the values of its broker.conf. */
-    public Member(String pod, String brokerIp1, String brokerIp2, int port) {
+    public Member(String pod, String brokerIp1, String brokerIp2, int port, int haPort) {
         this.pod = pod;
         this.advertised = brokerIp1 + ":" + port;
         this.host = brokerIp2;
         this.address = brokerIp2 + ":" + port;
         this.port = port;
+        this.haAddress = brokerIp2 + ":" + haPort;
     }
 }

@@ -42,12 +42,12 @@ final class Servers implements Actions {
     static Group group(String self, String... settings) {
         List<Member> members = new ArrayList<>();
         for (String pod : new String[] {"b0", "b1", "b2"}) {
-            members.add(new Member(pod, pod, pod, 10911));
+            members.add(new Member(pod, pod, pod, 10911, 10912 + 4 * members.size()));
         }
         Properties config = new Properties();
         String common =
                 "brokerClusterName=C brokerName=g namesrvAddr=n0:9876 controllerAddr=c0:9878"
-                        + " haListenPort=10912 haSendHeartbeatInterval=500 minInSyncReplicas=2"
+                        + " haListenPort=10916 haSendHeartbeatInterval=500 minInSyncReplicas=2"
                         + " brokerIP1="
                         + self
                         + " brokerIP2="

@@ -96,8 +96,9 @@ final class Agent implements Actions {
         config.setProperty("haSendHeartbeatInterval", "" + HaService.HEARTBEAT_MS);
         config.setProperty("authenticationEnabled", "" + cluster.schedule.hasAcl);
         List<Member> members = new ArrayList<>();
-        cluster.brokers.forEach(
-                peer -> members.add(new Member(peer.name, peer.ip, peer.name, Broker.PORT)));
+        for (Broker peer : cluster.brokers) {
+            members.add(new Member(peer.name, peer.ip, peer.name, Broker.PORT, Broker.HA_PORT));
+        }
         return new Group(broker.name, config, members);
     }
 
