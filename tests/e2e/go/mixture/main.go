@@ -1,6 +1,6 @@
 // Sends and consumes several kinds of message with the library's default settings, like tests/e2e/java/Mixture.java.
 //
-// Usage: mixture TOPIC,TOPIC... NAME_SERVER_IP:PORT USER PASSWORD. A topic's name is "go-" and its kind.
+// Usage: mixture TOPIC,TOPIC... NAME_SERVER_IP:PORT USER PASSWORD SEND_INTERVAL. A topic's name is "go-" and its kind.
 // At the end of stdin, it waits for the consumers and prints a JSON report.
 package main
 
@@ -159,7 +159,7 @@ func (k *kind) receive(_ context.Context, messages ...*primitive.MessageExt) (co
 	return consumer.ConsumeSuccess, nil
 }
 
-func (k *kind) run(running context.Context) {
+func (k *kind) run(running context.Context, interval time.Duration) {
 	reader, err := rocketmq.NewPushConsumer(consumer.WithNameServer(os.Args[2:3]), consumer.WithCredentials(credentials()),
 		consumer.WithGroupName("mixture-"+k.topic), consumer.WithInstance("consumer-"+k.topic),
 		consumer.WithConsumeFromWhere(consumer.ConsumeFromFirstOffset), consumer.WithConsumerOrder(k.topic == "go-ordered"))
@@ -169,7 +169,7 @@ func (k *kind) run(running context.Context) {
 	send := k.startProducer()
 	for number := 1; running.Err() == nil; number++ {
 		send(number)
-		time.Sleep(200 * time.Millisecond)
+		time.Sleep(interval)
 	}
 }
 
@@ -190,15 +190,17 @@ func main() {
 	// The library panics after it has reported the timeout of an asynchronous send.
 	primitive.PanicHandler = func(cause any) { log.Print("panic: ", cause) }
 	running, stop := context.WithCancel(context.Background())
+	interval, err := time.ParseDuration(os.Args[5])
+	must(err)
 	kinds := map[string]*kind{}
 	topics := strings.Split(os.Args[1], ",")
 	for _, topic := range topics {
 		kinds[topic] = &kind{topic: topic, started: time.Now(), Errors: map[string]int{}, received: map[int]int{}}
-		go kinds[topic].run(running)
+		go kinds[topic].run(running, interval)
 		// Spread the clients over the route refresh interval.
 		time.Sleep(30 * time.Second / time.Duration(len(topics)))
 	}
-	_, err := io.Copy(io.Discard, os.Stdin)
+	_, err = io.Copy(io.Discard, os.Stdin)
 	must(err)
 	stop()
 	deadline := time.Now().Add(90 * time.Second)

@@ -33,8 +33,18 @@ pub struct Applications<'a> {
 }
 
 impl<'a> Applications<'a> {
+    /// Starts in-cluster clients without credentials.
+    pub fn start(release: &'a Release) -> Result<Self> {
+        Self::start_with(release, &ClientKind::with_defaults(release), ["", ""], Duration::from_millis(200))
+    }
+
     /// Starts the clients at evenly spaced points of the route refresh interval.
-    pub fn start(release: &'a Release, java_client: &ClientKind, [user, password]: [&str; 2]) -> Result<Self> {
+    pub fn start_with(
+        release: &'a Release,
+        java_client: &ClientKind,
+        [user, password]: [&str; 2],
+        send_interval: Duration,
+    ) -> Result<Self> {
         topics::await_topics_created(release)?;
         faults::await_all_rollouts(release)?;
         // The Go client accepts only IP addresses, and a drain changes those of the Pods.
@@ -46,13 +56,18 @@ impl<'a> Applications<'a> {
             .client()
             .create(&json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}))?;
         let address = service["spec"]["clusterIP"].as_str().context("no cluster IP")?;
-        let arguments = [format!("{address}:{NAME_SERVER_PORT}"), user.to_owned(), password.to_owned()];
+        let arguments = [
+            format!("{address}:{NAME_SERVER_PORT}"),
+            user.to_owned(),
+            password.to_owned(),
+            format!("{}ms", send_interval.as_millis()),
+        ];
         let java = Traffic::connect_to_topic(release, JAVA_KINDS[0], java_client)?;
         java.driver().status()?;
         sleep(Duration::from_secs(2));
         let go = GoProducer::start(release, "mixture", &GO_KINDS.join(","), &arguments)?;
         for kind in JAVA_KINDS {
-            java.driver().start_paced_workload(kind, Duration::from_millis(200))?;
+            java.driver().start_paced_workload(kind, send_interval)?;
             sleep(ROUTE_REFRESH / u32::try_from(JAVA_KINDS.len())?);
         }
         Ok(Self { java, go })

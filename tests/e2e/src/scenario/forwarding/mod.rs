@@ -76,6 +76,9 @@ pub const SETTINGS: &str = "broker.rollout.forward=true,broker.jvm.direct=null,b
 
 const ROUNDS: usize = 5;
 
+/// With TLS and ACL, the usual five sends per second and producer leave two cores no time for a switchover.
+const SECURED_SEND_INTERVAL: Duration = Duration::from_secs(1);
+
 /// On a slow machine, a switchover can outlast the sends that wait for it. Without forwarding, hundreds fail.
 const MAX_FAILURES_WITHOUT_TIMING: u64 = 100;
 
@@ -97,7 +100,7 @@ pub fn start_forwarding(release: &Release) -> Result<Arc<PodHandle>> {
 
 fn delete_master(harness: &mut Harness, version: &str, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, version, measured)?;
-    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    let applications = Applications::start(&release)?;
     let master = faults::ensure_routes_keep_master(&release, BROKER_GROUP, || start_forwarding(&release))?;
     faults::await_replacement(&release, &master)?;
     ensure!(release.pod_logs(&master.name).contains("forwarding ended after"), "forwarding ended early");
@@ -115,7 +118,7 @@ fn check_failures(applications: Applications<'_>, limit: u64, measured: &mut Mea
 
 fn roll_plain_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, "5.5.0", measured)?;
-    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    let applications = Applications::start(&release)?;
     restart_and_drain(&release, applications, measured)?;
     harness.delete_release(&release)
 }
@@ -128,7 +131,8 @@ fn roll_secured_cluster(harness: &mut Harness, measured: &mut Measurements) -> R
     let credentials = ["orders", ORDERS_PASSWORD];
     let name_servers = outside::name_servers("", outside::DEFAULT_NAMESRV_NODE_PORT);
     let client = ClientKind::SecuredExternal { name_servers, credentials, ca_bundle: authority.certificate_pem()? };
-    restart_and_drain(&release, Applications::start(&release, &client, credentials)?, measured)?;
+    let applications = Applications::start_with(&release, &client, credentials, SECURED_SEND_INTERVAL)?;
+    restart_and_drain(&release, applications, measured)?;
     harness.delete_release(&release)
 }
 
@@ -153,7 +157,7 @@ fn restart_and_drain(release: &Release, applications: Applications<'_>, measured
 
 fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, "5.5.0", measured)?;
-    let applications = Applications::start(&release, &ClientKind::with_defaults(&release), ["", ""])?;
+    let applications = Applications::start(&release)?;
     for kills_new_master in [false, true] {
         let old_master = start_forwarding(&release)?;
         sleep(Duration::from_secs(3));
