@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use crate::support::build::{self, Profile};
 use crate::{launcher, process};
 
-/// Builds the artifacts and prints their sizes. [`super::page`] measures the web UI.
+/// Builds the artifacts and prints their sizes. The web UI and the Helm plugin have their own benchmarks.
 pub fn print_artifact_sizes() -> Result<()> {
     let launcher = launcher::build(Profile::Dist)?;
     let rows = [
@@ -17,7 +17,6 @@ pub fn print_artifact_sizes() -> Result<()> {
         ("kubectl-rmq, as shipped", launcher.join(launcher::KUBECTL_PLUGIN_NAME)),
         ("rmq.cwasm, as shipped", launcher.join(launcher::MODULE_FILE_NAME)),
         ("WASI, as shipped", build::wasi_module(Profile::Dist)?),
-        ("Helm 4, as shipped", build::helm_wasm_plugin(Profile::Dist)?),
     ];
     println!("{:<26} {:>12} {:>12}", "size in bytes", "raw", "gzip -9");
     for (name, path) in rows {
