@@ -71,7 +71,7 @@ pub struct Member {
 }
 
 impl BrokerGroup {
-    /// Returns the replication or Raft port of the first replica; `None` in standalone mode.
+    /// Returns the replication or Raft port that the group's Pods declare; `None` in standalone mode.
     pub fn copy_port(&self) -> Option<(Listener, u32)> {
         match self.replication {
             Replication::Controller | Replication::Replicated => Some((Listener::Replication, self.copy_port)),

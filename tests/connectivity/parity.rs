@@ -246,6 +246,12 @@ fn network_policies_allow_the_replication_port_of_each_version() {
 }
 
 #[test]
+fn the_smallest_port_step_renders_before_5_1_1() {
+    let overlay = "{mode: replicated, version: 5.1.0, broker: {portStep: 3}}";
+    assert!(render(&apply_overrides(&read_example("by-address"), &[overlay])).is_some());
+}
+
+#[test]
 fn patches_change_the_verdict_for_values() {
     for (patch, name, expected) in PATCH_CASES {
         let unrestricted = read_example(name).replace("sourceRanges:", "# sourceRanges:");

@@ -126,10 +126,8 @@ impl GroupBuilder<'_> {
     fn replication_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
             (Exposure::HostNetwork, _) => self.main_port(group, 0).saturating_add(1),
-            // These versions always replicate on the port after the master's.
-            (_, Mode::Controller | Mode::Replicated) if !self.version.reads_ha_listen_port() => {
-                self.main_port(group, 0).saturating_add(1)
-            }
+            // RocketMQ 4 always replicates on the port after the master's.
+            (_, Mode::Replicated) if !self.version.is_v5() => self.main_port(group, 0).saturating_add(1),
             (_, Mode::Dledger) => u32::from(ports::DLEDGER),
             (_, Mode::Controller | Mode::Replicated | Mode::Standalone) => u32::from(ports::REPLICATION),
         }

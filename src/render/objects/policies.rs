@@ -126,13 +126,16 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
         [(member.port, IngressPeer::DirectClients)].into_iter().chain(vip_rule)
     };
     let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
-    let replication_port = group.copy_port().map(|(_, port)| port);
-    ports.extend(replication_port.map(|port| (port, same_group)));
-    // The controllers can elect any broker, and each may have a replication port of its own.
-    if matches!(group.replication, Replication::Controller) {
-        let others = group.members.iter().map(|member| group.copy_port_of(member, *cluster.version));
-        ports.extend(others.filter(|port| *port != group.copy_port).map(|port| (port, same_group)));
-    }
+    // Each broker that can become the master may have a replication port of its own.
+    let master_count = match group.replication {
+        Replication::Standalone => 0,
+        Replication::Replicated => 1,
+        Replication::Controller | Replication::Dledger(_) => group.members.len(),
+    };
+    let masters = group.members.iter().take(master_count);
+    let mut replication_ports: Vec<u32> = masters.map(|member| group.copy_port_of(member, *cluster.version)).collect();
+    replication_ports.dedup();
+    ports.extend(replication_ports.into_iter().map(|port| (port, same_group)));
     ports.extend(cluster.metrics_port(group).map(|port| (port, IngressPeer::AllPods)));
     ports
 }
