@@ -245,10 +245,35 @@ fn network_policies_allow_the_replication_port_of_each_version() {
     }
 }
 
+/// With this step, a broker replicates on the number of the next broker's VIP port.
 #[test]
-fn the_smallest_port_step_renders_before_5_1_1() {
-    let overlay = "{mode: replicated, version: 5.1.0, broker: {portStep: 3}}";
-    assert!(render(&apply_overrides(&read_example("by-address"), &[overlay])).is_some());
+fn the_smallest_port_step_opens_no_replication_port_to_clients() {
+    for mode in ["replicated", "controller"] {
+        let overlay = format!("{{mode: {mode}, version: 5.1.0, broker: {{portStep: 3}}}}");
+        let values = apply_overrides(&read_example("by-address"), &[&overlay, "networkPolicy: {enabled: true}"]);
+        assert!(assert_parity_if_renders(&values), "{values}");
+        assert_eq!(verdict_summary(&analyze_connectivity(&values)), "yes yes yes", "{values}");
+        let manifests = render(&values).unwrap();
+        for (ordinal, main_port) in [30011, 30014, 30017].into_iter().enumerate() {
+            let open = ports_open_to_everyone(&manifests, &format!("rocketmq-broker-{ordinal}"));
+            assert!(open.contains(&main_port) && open.contains(&(main_port - 2)), "{mode} {ordinal}: {open:?}");
+            assert!(!open.contains(&(main_port + 1)), "{mode} {ordinal}: {open:?}");
+        }
+    }
+}
+
+fn ports_open_to_everyone(manifests: &str, broker_pod: &str) -> Vec<u64> {
+    let mut ports = Vec::new();
+    for document in manifests.split("\n---\n") {
+        let object: Value = serde_yaml::from_str(document).unwrap();
+        let labels = &object["spec"]["podSelector"]["matchLabels"];
+        let selects_pod = labels["statefulset.kubernetes.io/pod-name"].as_str().is_none_or(|name| name == broker_pod);
+        if labels["app.kubernetes.io/component"] == "broker" && selects_pod {
+            let rules = object["spec"]["ingress"].as_sequence().unwrap().iter().filter(|rule| rule["from"].is_null());
+            ports.extend(rules.map(|rule| rule["ports"][0]["port"].as_u64().unwrap()));
+        }
+    }
+    ports
 }
 
 #[test]

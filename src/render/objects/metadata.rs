@@ -131,6 +131,13 @@ pub(super) fn selector(cluster: &Cluster, component: Component) -> StringMap {
     selector
 }
 
+/// Returns the labels that select one Pod of a component's StatefulSet.
+pub(super) fn pod_selector(cluster: &Cluster, component: Component, pod: &str) -> StringMap {
+    let mut labels = selector(cluster, component);
+    labels.insert("statefulset.kubernetes.io/pod-name".to_owned(), pod.to_owned());
+    labels
+}
+
 /// Returns the labels in a workload's Pod selector.
 ///
 /// A broker's selector includes the mode, except in `dledger` mode. Selectors are immutable, so the API server rejects

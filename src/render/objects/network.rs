@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
+use super::metadata::{Metadata, StringMap, pod_selector, selector, string_map_subtree};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -47,8 +47,7 @@ pub(super) fn pod_service(
     service_type: ServiceType,
     ports: Vec<ServicePort>,
 ) -> Object {
-    let mut selector = selector(cluster, component);
-    selector.insert("statefulset.kubernetes.io/pod-name".to_owned(), pod.to_owned());
+    let selector = pod_selector(cluster, component, pod);
     let port = |ServicePort { name, port, node_port }: ServicePort| {
         // The template writes `on_nodes` as `nodePort`.
         context! { name, port, on_nodes => subtree(port_or_null(node_port)) }

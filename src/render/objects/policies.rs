@@ -2,8 +2,8 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, selector, string_map_subtree, string_map_yaml};
-use super::{ObjectRenderer, object};
+use super::metadata::{Metadata, pod_selector, selector, string_map_subtree, string_map_yaml};
+use super::{Object, ObjectRenderer, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -44,12 +44,29 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
     let policies =
         name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
-    for (component, name, ports) in policies {
-        let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
-        let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
-        renderer.emit(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context))?;
+    for policy in policies {
+        renderer.emit(policy_object(cluster, selector(cluster, policy.0), policy))?;
+    }
+    for group in groups {
+        let component = Component::Broker(group.index);
+        let replication_ports = replication_ports(cluster, group);
+        for member in &group.members {
+            // The group's policy would open this number on every broker, including the one that replicates on it.
+            let mut ports = member_ports(cluster, group, member);
+            ports.retain(|(port, _)| replication_ports.contains(port));
+            if !ports.is_empty() {
+                let policy = (component, format!("{}-vip", member.pod), ports);
+                renderer.emit(policy_object(cluster, pod_selector(cluster, component, &member.pod), policy))?;
+            }
+        }
     }
     Ok(())
+}
+
+fn policy_object(cluster: &Cluster, selector: StringMap, (component, name, ports): Policy) -> Object {
+    let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
+    let extra_context = context! { selector => string_map_subtree(selector), ingress => subtree(sequence(ingress)) };
+    object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context)
 }
 
 /// Returns the NetworkPolicy settings for a role. `policy_name` derives the policy's name from the release name.
@@ -112,31 +129,38 @@ fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     policies
 }
 
-/// Returns the ports of a group's brokers with their allowed peers. Clients connect to the main port. RocketMQ's VIP
-/// channel port and the replication port are for the group's own brokers.
+/// Returns the ports that are open on all brokers of a group. Only the group itself may reach a replication port,
+/// because replication has no authentication.
 fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
-    let same_group = IngressPeer::BrokerGroup(group.index);
-    // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
-    let vip_peer =
-        if cluster.external.brokers_use_external_addresses() { IngressPeer::DirectClients } else { same_group };
+    let replication_ports = replication_ports(cluster, group);
     let distinct_port_count = if group.has_one_port() { 1 } else { group.members.len() };
     let members = group.members.iter().take(distinct_port_count);
-    let member_ports = |member: &Member| {
-        let vip_rule = group.vip_port(member).map(|port| (port, vip_peer));
-        [(member.port, IngressPeer::DirectClients)].into_iter().chain(vip_rule)
-    };
-    let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
-    // Each broker that can become the master may have a replication port of its own.
-    let master_count = match group.replication {
-        Replication::Standalone => 0,
-        Replication::Replicated => 1,
-        Replication::Controller | Replication::Dledger(_) => group.members.len(),
-    };
-    let masters = group.members.iter().take(master_count);
-    let mut replication_ports: Vec<u32> = masters.map(|member| group.copy_port_of(member, *cluster.version)).collect();
-    replication_ports.dedup();
-    ports.extend(replication_ports.into_iter().map(|port| (port, same_group)));
+    let mut ports: AllowedPorts = members.flat_map(|member| member_ports(cluster, group, member)).collect();
+    ports.retain(|(port, _)| !replication_ports.contains(port));
+    // Without failover, only the first broker is ever the master.
+    let master_count = if matches!(group.replication, Replication::Replicated) { 1 } else { group.members.len() };
+    let same_group = IngressPeer::BrokerGroup(group.index);
+    ports.extend(replication_ports.into_iter().take(master_count).map(|port| (port, same_group)));
     ports.extend(cluster.metrics_port(group).map(|port| (port, IngressPeer::AllPods)));
+    ports
+}
+
+/// Returns a broker's main port, which is for clients, and its VIP channel port, which is for the group's brokers.
+fn member_ports(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> AllowedPorts {
+    // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
+    let is_external = cluster.external.brokers_use_external_addresses();
+    let vip_peer = if is_external { IngressPeer::DirectClients } else { IngressPeer::BrokerGroup(group.index) };
+    let vip_rule = group.vip_port(member).map(|port| (port, vip_peer));
+    [(member.port, IngressPeer::DirectClients)].into_iter().chain(vip_rule).collect()
+}
+
+/// Returns the replication or Raft ports of a group. Each broker may have one of its own, and a slave listens too.
+fn replication_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<u32> {
+    if matches!(group.replication, Replication::Standalone) {
+        return Vec::new();
+    }
+    let mut ports: Vec<u32> = group.members.iter().map(|member| group.copy_port_of(member, *cluster.version)).collect();
+    ports.dedup();
     ports
 }
 
