@@ -67,9 +67,10 @@ impl Platform {
         }
         if self.os == "linux" {
             let name = self.target.replace('-', "_");
+            // musl's `memcpy` is slow for short copies such as the YAML parser's tokens, so inline up to 256 bytes.
             cargo.env(
                 format!("CARGO_TARGET_{}_RUSTFLAGS", name.to_uppercase()),
-                "-Clinker=rust-lld -Clink-self-contained=yes",
+                "-Clinker=rust-lld -Clink-self-contained=yes -Cllvm-args=-max-store-memcpy=16",
             );
             // Wasmtime contains C code, so the build needs a C compiler for the target.
             let (arch, _) = self.target.split_once('-').unwrap_or_default();
