@@ -31,11 +31,19 @@ impl OptimisationGoal {
     ///
     /// Hoisting constants shrinks the file, but enlarges it after gzip. Rebuilding the control flow helps only gzip.
     /// Sorting functions by name also helps only gzip, because it puts similar code together.
+    /// Inlining is limited because Helm compiles one large function more slowly than several small ones.
     ///
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn wasm_opt_flags(self) -> &'static [&'static str] {
         match self {
-            Self::Size => &["--low-memory-unused", "-Oz", "--converge", "--const-hoisting", "--reorder-functions"],
+            Self::Size => &[
+                "--low-memory-unused",
+                "--one-caller-inline-max-function-size=100",
+                "-Oz",
+                "--converge",
+                "--const-hoisting",
+                "--reorder-functions",
+            ],
             Self::CompressedSize => {
                 &["--low-memory-unused", "--flatten", "--rereloop", "-Oz", "--converge", "--reorder-functions-by-name"]
             }
