@@ -47,7 +47,7 @@ pub fn run_benchmark() -> Result<bool> {
         };
         let subjects = [subject(size / 4)?, subject(size)?];
         let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-        let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
+        let [small_millis, large_millis] = measure::mean_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,
             &format!("{small_millis:>8.1} {large_millis:>8.1}"),

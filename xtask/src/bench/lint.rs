@@ -18,7 +18,7 @@ const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.y
 /// The number of copies of `CLUSTER_MANIFESTS` in the large input.
 const CLUSTER_COUNT: usize = 2000;
 /// How many times each program is measured.
-const RUN_COUNT: usize = 5;
+const RUN_COUNT: usize = 7;
 /// The maximum factor by which CPU time may grow when the input is four times as large.
 const MAX_GROWTH_RATIO: f64 = 4.4;
 /// The Go module that contains the Kubernetes `OpenAPI` specification.
@@ -55,7 +55,7 @@ pub fn run_benchmark() -> Result<bool> {
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, quarter_ms, kubeconform_ms] = measure::median_millis::<3>(&samples);
+    let [rmq_ms, quarter_ms, kubeconform_ms] = measure::mean_millis::<3>(&samples);
     println!(
         "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
         rmq_ms / kubeconform_ms

@@ -42,6 +42,11 @@ impl CpuTimeSamples {
         self.0.get(index).copied().unwrap_or_default()
     }
 
+    fn mean(&self) -> Duration {
+        let count = u32::try_from(self.0.len()).unwrap_or(u32::MAX);
+        self.0.iter().sum::<Duration>().checked_div(count).unwrap_or_default()
+    }
+
     pub fn median(&self) -> Duration {
         self.quantile(0.5)
     }
@@ -74,7 +79,7 @@ fn interleave(
     run_count: usize,
     measure: impl Fn(&mut Command) -> Result<Duration>,
 ) -> Result<Vec<CpuTimeSamples>> {
-    const WARM_UP_ROUNDS: usize = 3;
+    const WARM_UP_ROUNDS: usize = 1;
     const ROUNDS_PER_PROGRESS_LINE: usize = 25;
     let mut samples = vec![Vec::new(); subjects.len()];
     for round in 0..run_count + WARM_UP_ROUNDS {
@@ -91,9 +96,12 @@ fn interleave(
     Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
 }
 
-/// Returns the median CPU time of each of the first `N` subjects, in milliseconds.
-pub fn median_millis<const N: usize>(samples: &[CpuTimeSamples]) -> [f64; N] {
-    std::array::from_fn(|index| samples.get(index).map_or(0.0, |samples| super::millis(samples.median())))
+/// Returns the mean CPU time of each of the first `N` subjects, in milliseconds.
+///
+/// Use it to compare a short program with a long one. A shared machine alternates between fast and slow periods: a long
+/// run averages over both, while the median of a few short runs reflects only one.
+pub fn mean_millis<const N: usize>(samples: &[CpuTimeSamples]) -> [f64; N] {
+    std::array::from_fn(|index| samples.get(index).map_or(0.0, |samples| super::millis(samples.mean())))
 }
 
 /// Runs a program and returns the user and system time that it and its children took.

@@ -27,7 +27,7 @@ const CASES: [Case; 2] =
 /// Returns whether CPU time grows linearly, and peak memory stays within `MAX_MEMORY_RATIO`.
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
-    println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");
+    println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, means, by file size", "2.5 MiB", "10 MiB", "ratio");
     let mut within_budget = true;
     for (number, (name, generate_pair)) in CASES.into_iter().enumerate() {
         // Generate a sample, to estimate how many brokers fill the small input.
@@ -38,7 +38,7 @@ pub fn run_benchmark() -> Result<bool> {
         let (large, input_bytes) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count * 4)?;
         let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
         let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
-        let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
+        let [small_millis, large_millis] = measure::mean_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,
             &format!("{small_millis:>8.1} {large_millis:>8.1}"),

@@ -8,7 +8,6 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use super::measure::{self, BenchmarkSubject};
-use super::millis;
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode};
@@ -18,7 +17,7 @@ const DOCUMENT_COUNT: usize = 1280;
 /// In the mixed input, every n-th document is a workload that gets edited.
 const WORKLOAD_INTERVAL: usize = 20;
 /// kustomize runs fewer times, because each run takes seconds.
-const KUSTOMIZE_RUN_COUNT: usize = 3;
+const KUSTOMIZE_RUN_COUNT: usize = 5;
 /// How many times each program is measured in the comparisons with `cat`.
 const RUN_COUNT: usize = 21;
 
@@ -60,7 +59,7 @@ pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     let empty_program = build::native_binary("empty", Profile::Dist)?;
     let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Default)?;
-    println!("\npost-render of about 5 MB of manifests, CPU of a whole process, medians");
+    println!("\npost-render of about 5 MB of manifests, CPU of a whole process, means");
     println!("{:<30} {:>9} {:>9} {:>9}  {:>8} {:>7}", "", "rmq ms", "peer ms", "ratio", "budget", "");
     let mut within_budget = true;
     for case in &CASES {
@@ -123,7 +122,7 @@ impl Case {
                 measure::measure_interleaved(&subjects, KUSTOMIZE_RUN_COUNT)?
             }
         };
-        let [rmq_ms, baseline_ms] = [millis(samples[0].median()), millis(samples[1].median())];
+        let [rmq_ms, baseline_ms] = measure::mean_millis::<2>(&samples);
         let (ratio, budget, within_budget) = match self.budget {
             Budget::MaxRatioToCat(maximum) => {
                 (rmq_ms / baseline_ms, format!("<= {maximum}"), rmq_ms / baseline_ms <= maximum)
