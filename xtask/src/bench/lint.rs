@@ -51,17 +51,18 @@ pub fn run_benchmark() -> Result<bool> {
     let is_small = check_peak_memory(&rmq, &dir)?;
     let subjects = [
         benchmark_subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
-        benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter_file),
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, quarter_ms, kubeconform_ms] = measure::mean_millis::<3>(&samples);
+    let [rmq_ms, kubeconform_ms] = measure::mean_millis::<2>(&samples);
     println!(
         "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
         rmq_ms / kubeconform_ms
     );
-    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter_ms);
-    Ok(is_small && rmq_ms < kubeconform_ms && rmq_ms / quarter_ms <= MAX_GROWTH_RATIO)
+    let quarter = benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter_file);
+    let [quarter_ms, all_ms] = measure::measure_growth([&quarter, &subjects[0]])?;
+    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", all_ms / quarter_ms);
+    Ok(is_small && rmq_ms < kubeconform_ms && all_ms / quarter_ms <= MAX_GROWTH_RATIO)
 }
 
 /// Lints 61 MiB of rendered clusters, and returns whether the peak memory is at most ten times that.

@@ -2,8 +2,8 @@
 
 use std::io::Write;
 use std::os::unix::process::CommandExt;
-use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use nix::sys::resource::{UsageWho, getrusage};
@@ -79,18 +79,18 @@ fn interleave(
     run_count: usize,
     measure: impl Fn(&mut Command) -> Result<Duration>,
 ) -> Result<Vec<CpuTimeSamples>> {
-    const WARM_UP_ROUNDS: usize = 1;
     const ROUNDS_PER_PROGRESS_LINE: usize = 25;
     let mut samples = vec![Vec::new(); subjects.len()];
-    for round in 0..run_count + WARM_UP_ROUNDS {
+    // Round 0 warms the page cache.
+    for round in 0..=run_count {
         for (subject, samples) in subjects.iter().zip(&mut samples) {
             let cpu = measure(&mut (subject.make_command)()).with_context(|| subject.name.clone())?;
-            if round >= WARM_UP_ROUNDS {
+            if round > 0 {
                 samples.push(cpu);
             }
         }
         if round % ROUNDS_PER_PROGRESS_LINE == 0 {
-            eprintln!("    round {round} of {}", run_count + WARM_UP_ROUNDS);
+            eprintln!("    round {round} of {run_count}");
         }
     }
     Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
@@ -104,10 +104,39 @@ pub fn mean_millis<const N: usize>(samples: &[CpuTimeSamples]) -> [f64; N] {
     std::array::from_fn(|index| samples.get(index).map_or(0.0, |samples| super::millis(samples.mean())))
 }
 
+/// Returns the mean CPU times, in milliseconds, for a small input and for one that is four times as large.
+///
+/// The speed of a shared machine changes by more than the tolerance for growth. Each large run therefore shares one
+/// core with four consecutive small runs, so that both see the same speed.
+pub fn measure_growth([small, large]: [&BenchmarkSubject; 2]) -> Result<[f64; 2]> {
+    const MIN_ROUNDS: usize = 2;
+    const MIN_DURATION: Duration = Duration::from_secs(10);
+    #[cfg(target_os = "linux")]
+    let _pinned = super::pinned_core::PinnedCore::new()?;
+    let (mut small_times, mut large_times) = (Vec::new(), Vec::new());
+    let start = Instant::now();
+    while large_times.len() < MIN_ROUNDS || start.elapsed() < MIN_DURATION {
+        let large_run = spawn_silently(&mut (large.make_command)())?;
+        let times: Result<Vec<Duration>> = (0..4).map(|_| measure_cpu_time(&mut (small.make_command)())).collect();
+        large_times.push(await_cpu_time(large_run).with_context(|| large.name.clone())?);
+        small_times.extend(times.with_context(|| small.name.clone())?);
+    }
+    Ok(mean_millis(&[small_times, large_times].map(CpuTimeSamples::new)))
+}
+
 /// Runs a program and returns the user and system time that it and its children took.
 pub fn measure_cpu_time(command: &mut Command) -> Result<Duration> {
+    await_cpu_time(spawn_silently(command)?)
+}
+
+fn spawn_silently(command: &mut Command) -> Result<Child> {
+    Ok(command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?)
+}
+
+/// Waits for a child and returns its total CPU time, which the kernel adds to the parent's count only then.
+fn await_cpu_time(mut child: Child) -> Result<Duration> {
     let before = child_cpu_time()?;
-    let status = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status()?;
+    let status = child.wait()?;
     let after = child_cpu_time()?;
     // `lint` exits with 1 if it has findings.
     ensure!(status.code().is_some_and(|code| code < 2), "failed: {status}");

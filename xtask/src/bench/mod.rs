@@ -6,6 +6,8 @@ mod helm_plugin;
 mod lint;
 pub mod measure;
 mod page;
+#[cfg(target_os = "linux")]
+mod pinned_core;
 mod plan;
 mod scale;
 mod size;

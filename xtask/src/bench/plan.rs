@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
-use super::scale::{MAX_GROWTH_RATIO, RUN_COUNT, persistent_broker_manifests, report_budget_row, write_input};
+use super::scale::{MAX_GROWTH_RATIO, persistent_broker_manifests, report_budget_row, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
@@ -37,8 +37,7 @@ pub fn run_benchmark() -> Result<bool> {
         let (small, _) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count)?;
         let (large, input_bytes) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count * 4)?;
         let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
-        let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
-        let [small_millis, large_millis] = measure::mean_millis::<2>(&samples);
+        let [small_millis, large_millis] = measure::measure_growth([&small, &large])?;
         within_budget &= report_budget_row(
             name,
             &format!("{small_millis:>8.1} {large_millis:>8.1}"),

@@ -14,8 +14,6 @@ use crate::support::build::{self, Profile};
 const OBJECT_COUNTS: [usize; 2] = [500, 2000];
 /// The maximum cost ratio of two inputs that differ fourfold in size: linear growth, plus 10 % tolerance.
 pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
-/// How many times each input is measured.
-pub(super) const RUN_COUNT: usize = 7;
 
 /// The size in bytes of the YAML list in the memory benchmark.
 const LARGE_LIST_BYTES: usize = 60 * 1024 * 1024;
@@ -52,8 +50,7 @@ pub fn run_benchmark() -> Result<bool> {
         };
         let [small_count, large_count] = OBJECT_COUNTS;
         let subjects = [make_subject(small_count)?, make_subject(large_count)?];
-        let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-        let [small_millis, large_millis] = measure::mean_millis::<2>(&samples);
+        let [small_millis, large_millis] = measure::measure_growth(subjects.each_ref())?;
         within_budget &= report_budget_row(
             name,
             &format!("{small_millis:>8.1} {large_millis:>8.1}"),
