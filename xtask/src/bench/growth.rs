@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
-use super::scale::{MAX_GROWTH_RATIO, report_budget_row, write_input};
+use super::scale::{MAX_GROWTH_RATIO, benchmark_growth, report_budget_row, write_input};
 use crate::support::build::{self, Profile};
 
 const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
@@ -46,13 +46,7 @@ pub fn run_benchmark() -> Result<bool> {
             Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
         let subjects = [subject(size / 4)?, subject(size)?];
-        let [small_millis, large_millis] = measure::measure_growth(subjects.each_ref())?;
-        within_budget &= report_budget_row(
-            name,
-            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
-            large_millis / small_millis,
-            MAX_GROWTH_RATIO,
-        );
+        within_budget &= benchmark_growth(name, subjects.each_ref())?;
         let [small, large] = &subjects;
         let small_megabytes = measure_peak_megabytes(small)?;
         let large_megabytes = measure_peak_megabytes(large)?;

@@ -9,6 +9,7 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::measure::{self, BenchmarkSubject};
+use super::scale::MAX_GROWTH_RATIO;
 use super::scale::report_budget_row;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
@@ -19,8 +20,6 @@ const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.y
 const CLUSTER_COUNT: usize = 2000;
 /// How many times each program is measured.
 const RUN_COUNT: usize = 7;
-/// The maximum factor by which CPU time may grow when the input is four times as large.
-const MAX_GROWTH_RATIO: f64 = 4.4;
 /// The Go module that contains the Kubernetes `OpenAPI` specification.
 const KUBERNETES_GO_MODULE: &str = "k8s.io/kubernetes@v1.35.6";
 /// For each kind, the name of its schema file and the name of its definition in the `OpenAPI` specification.

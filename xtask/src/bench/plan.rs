@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
-use super::scale::{MAX_GROWTH_RATIO, persistent_broker_manifests, report_budget_row, write_input};
+use super::scale::{benchmark_growth, persistent_broker_manifests, report_budget_row, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
@@ -37,13 +37,7 @@ pub fn run_benchmark() -> Result<bool> {
         let (small, _) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count)?;
         let (large, input_bytes) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count * 4)?;
         let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
-        let [small_millis, large_millis] = measure::measure_growth([&small, &large])?;
-        within_budget &= report_budget_row(
-            name,
-            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
-            large_millis / small_millis,
-            MAX_GROWTH_RATIO,
-        );
+        within_budget &= benchmark_growth(name, [&small, &large])?;
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = peak_bytes as f64 / input_bytes as f64;
         within_budget &= report_budget_row(

@@ -50,13 +50,7 @@ pub fn run_benchmark() -> Result<bool> {
         };
         let [small_count, large_count] = OBJECT_COUNTS;
         let subjects = [make_subject(small_count)?, make_subject(large_count)?];
-        let [small_millis, large_millis] = measure::measure_growth(subjects.each_ref())?;
-        within_budget &= report_budget_row(
-            name,
-            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
-            large_millis / small_millis,
-            MAX_GROWTH_RATIO,
-        );
+        within_budget &= benchmark_growth(name, subjects.each_ref())?;
     }
     Ok(benchmark_list_memory(&rmq)? && within_budget)
 }
@@ -72,6 +66,12 @@ fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
     #[expect(clippy::cast_precision_loss, reason = "megabytes")]
     let ratio = measure::measure_peak_memory(&command)? as f64 / list.len() as f64;
     Ok(report_budget_row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MAX_MEMORY_RATIO))
+}
+
+/// Prints the CPU times for an input and one that is four times as large, and returns whether they grow linearly.
+pub(super) fn benchmark_growth(name: &str, subjects: [&BenchmarkSubject; 2]) -> Result<bool> {
+    let [small, large] = measure::measure_growth(subjects)?;
+    Ok(report_budget_row(name, &format!("{small:>8.1} {large:>8.1}"), large / small, MAX_GROWTH_RATIO))
 }
 
 /// Prints one row of the results table, and returns whether `ratio` is within `budget`.
