@@ -15,6 +15,8 @@ pub struct Edit<'a> {
 
 impl Diagnostic {
     /// Returns the fix, if the help starts with ``set `FIELD: VALUE` ``.
+    ///
+    /// Start a help text this way only if `FIELD` is the full path, and this one change resolves the finding.
     pub fn edit(&self) -> Option<Edit<'_>> {
         let (assignment, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
         let (field, value) = assignment.split_once(": ")?;

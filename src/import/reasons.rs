@@ -123,7 +123,7 @@ reasons! {
          traces";
     GroupBlocked:
         "skipped consumer groups whose consumption is disabled, because the values cannot express that restriction",
-        "set `autoCreateSubscriptionGroup: false` in `broker.config`; otherwise the new brokers create these groups \
+        "set `broker.config.autoCreateSubscriptionGroup: false`; otherwise the new brokers create these groups \
          with consumption enabled";
     InvalidGroupName:
         "skipped consumer groups with a name that the values do not support",

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use rmq::analysis::lint::{MODEL_RULES, ModelRule};
-use rmq::diagnostic::Severity;
+use rmq::diagnostic::{Severity, code};
 
 use crate::call::{RenderResult, project_path, read, render, values_files};
 
@@ -88,6 +88,27 @@ fn findings_match_their_snapshots() {
             settings.bind(|| insta::assert_snapshot!(name.trim_end_matches(".yaml"), text));
         }
     }
+}
+
+/// The web UI applies an edit with one click, so its field must exist in the values.
+#[test]
+fn suggested_edits_are_valid_values_and_resolve_their_findings() {
+    let mut applied = 0;
+    for rule in MODEL_RULES {
+        for (name, outcome) in render_bad_fixtures(rule) {
+            let path = format!("{}/{name}", rule_directory(rule));
+            for finding in outcome.diagnostics.iter() {
+                let Some(edit) = finding.edit() else { continue };
+                let assignment = format!("{}={}", edit.field, edit.value);
+                for after in render(&name, &read(&path), Some(&assignment), &[]).diagnostics.iter() {
+                    let is_rejected = [code::UNKNOWN_KEY, code::WRONG_TYPE].contains(&after.code);
+                    assert!(!is_rejected && after != finding, "{path} with {assignment}: {}", after.message);
+                }
+                applied += 1;
+            }
+        }
+    }
+    assert!(applied > 40, "{applied}");
 }
 
 #[test]

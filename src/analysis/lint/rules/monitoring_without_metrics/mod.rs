@@ -45,11 +45,16 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     let is_scraped: Fact<bool> = pod_monitor.with(pod_monitor.enabled);
     if *is_scraped && matches!(cluster.metrics, Metrics::None) {
+        let help = if cluster.version.has_builtin_metrics() {
+            "set `metrics.enabled: true`"
+        } else {
+            "set `metrics.exporter.image` and keep metrics enabled: this RocketMQ version has no built-in metrics"
+        };
         diagnostics.push(
             is_scraped
                 .error(CODE, "the PodMonitor has no metrics to scrape")
                 .note("no Pod in this cluster exposes metrics")
-                .help("set `metrics.enabled: true`; on RocketMQ 4.9, also set `metrics.exporter.image`"),
+                .help(help),
         );
     }
 }

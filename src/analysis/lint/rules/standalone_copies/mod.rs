@@ -31,7 +31,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     "the brokers would not replicate messages, and name servers would keep only one address per group",
                 )
                 .help(msg!(
-                    "set `broker.groups: {}` for independent brokers, or `mode: controller` for replication",
+                    "use `mode: controller` for replication, or `broker.replicas: 1` with `broker.groups: {}` for \
+                     independent brokers",
                     cluster.brokers.groups.value.saturating_mul(**replicas)
                 )),
         );

@@ -39,7 +39,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     let warning = entry
                         .key
                         .warning(CODE, msg!("`{}` has no effect without the tiered storage plug-in", key.name));
-                    Some(warning.help(msg!("set `messageStorePlugIn: {}`", TIERED_PLUG_IN)))
+                    Some(warning.help(msg!("set `broker.config.{}: {}`", "messageStorePlugIn", TIERED_PLUG_IN)))
                 }
                 Some(Dependency::Class) => {
                     entry.value.split(',').find_map(|class| check_class(cluster, &entry, class.trim()))
@@ -104,7 +104,8 @@ fn check_tiered_backend(cluster: &Cluster, plug_in: &ConfigEntry) -> Option<Diag
             Some(Dependency::Class) if value.starts_with(OWN_PACKAGE) && value.contains(".Memory") => {
                 let message = msg!("`{}` is an in-memory backend, so tiered storage keeps no message", key.name);
                 let warning = cluster.brokers.config_entry(key.name).unwrap_or(plug_in).value.warning(CODE, message);
-                return Some(warning.help(msg!("set `{}`", format!("{}: {OWN_PACKAGE}{on_files}", key.name))));
+                let class = format!("{OWN_PACKAGE}{on_files}");
+                return Some(warning.help(msg!("set `broker.config.{}: {}`", key.name, class)));
             }
             Some(Dependency::Class) => uses_files |= value.ends_with(on_files),
             Some(Dependency::DataPath) if value.is_empty() => empty_path = Some(key.name),
