@@ -232,3 +232,18 @@ fn lint_and_connectivity_read_the_same_name_server_list() {
         assert_eq!(findings.iter().any(|finding| finding.code.number == 203), is_reported, "{first} {second}");
     }
 }
+
+#[test]
+fn broker_without_a_service_has_no_dns_name() {
+    let pod = "metadata: {name: b, labels: {app: b}}, spec: {containers: [{name: b, image: 'apache/rocketmq:5.3.3', \
+               command: [sh, mqbroker, -n, '10.0.0.1:9876']}]}";
+    let deployment = format!(
+        "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: b}}, \
+         spec: {{selector: {{matchLabels: {{app: b}}}}, template: {{{pod}}}}}}}"
+    );
+    for text in [deployment, format!("{{apiVersion: v1, kind: Pod, {pod}}}")] {
+        let connectivity = analyze_connectivity(&text);
+        assert_eq!(rmq::clients::addresses::addresses(&connectivity.access)[0].inside, "POD-IP:10911");
+        assert!(connectivity.answer(Position::SameNamespace).reach.names.is_empty(), "{text}");
+    }
+}

@@ -81,12 +81,20 @@ impl<'a> EndpointBuilder<'_, 'a> {
         Some(Endpoint {
             role,
             service: service.unwrap_or(&pod).clone(),
-            fqdn: self.fqdn(server, &host),
+            fqdn: if self.lacks_dns_name(server) { Endpoint::POD_IP.to_owned() } else { self.fqdn(server, &host) },
             port: u32::from(service_port),
             inner: internal_ports,
             outside,
             pod,
         })
+    }
+
+    /// Returns true for a broker that no Service selects, and that refers to no Service itself.
+    fn lacks_dns_name(&self, server: &Server<'a>) -> bool {
+        server.role == Role::Broker
+            && server.services.is_empty()
+            && server.workload.service_name.is_none()
+            && !matches!(self.topology.advertised_host(server), AdvertisedHost::Cluster(..))
     }
 
     /// Returns true for a broker that `rmq` rendered in standalone mode. No other server connects to its internal

@@ -25,7 +25,7 @@ pub struct Endpoint {
     pub pod: String,
     /// The name of the Pod's external Service. It is meaningful only if the Pod is exposed through a Service.
     pub service: String,
-    /// The fully qualified DNS name of the Pod.
+    /// The fully qualified DNS name of the Pod, or `POD-IP` for a broker that has none.
     pub fqdn: String,
     /// The port that the process listens on.
     pub port: u32,
@@ -39,6 +39,9 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
+    /// The placeholder in `fqdn` for a Pod that has no DNS name.
+    pub(crate) const POD_IP: &str = "POD-IP";
+
     /// Returns true for another cluster's name server, of which only the address is known.
     pub(crate) fn is_shared(&self) -> bool {
         self.role == Role::NameServer && self.pod == self.fqdn

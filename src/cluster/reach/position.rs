@@ -259,7 +259,7 @@ impl Access {
             return network_dns_name(outside);
         }
         if position.is_in_cluster() && (is_name_server || *self.external.advertise == Advertised::Service) {
-            return Some(cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
+            return (endpoint.fqdn != Endpoint::POD_IP).then(|| cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
         }
         let outside = endpoint.outside.as_ref()?;
         let advertised = if is_name_server { None } else { outside.name.as_ref() };
