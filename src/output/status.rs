@@ -46,6 +46,11 @@ pub fn text(status: &Status, language: crate::i18n::Language, colour: super::tex
 
 /// Returns the verdict line, the answers and the tables.
 pub fn overview(status: &Status, translator: Translator) -> String {
+    paragraphs(&overview_sections(status, translator))
+}
+
+/// Returns the sections of the [`overview`], starting with the verdict. A table without rows is an empty string.
+pub fn overview_sections(status: &Status, translator: Translator) -> Vec<String> {
     let mut verdict = String::new();
     for sentence in &status.summary {
         // Chinese has no space between sentences.
@@ -58,13 +63,13 @@ pub fn overview(status: &Status, translator: Translator) -> String {
     let rows = status.broker_groups.iter().map(|group| table_row(group, translator));
     let table = format_table(titles.map(|title| translator.message(&title)), rows);
     let table = if status.broker_groups.is_empty() { String::new() } else { table };
-    paragraphs(&[
+    vec![
         verdict,
         answers(status, translator),
         table,
         proxy_table(status, translator),
         consumer_table(&status.consumer_groups, translator),
-    ])
+    ]
 }
 
 fn answers(status: &Status, translator: Translator) -> String {

@@ -27,13 +27,13 @@ fn completion_for_kubectl_uses_the_cobra_protocol() {
     render	Print the manifests of a RocketMQ cluster
     :4
     ");
-    assert_snapshot!(run_completion(&["render", "--set"]), @r"
-    --set	Set one or more values
-    --set-string	Set a value as a string, even if it looks like a number
-    --set-json	Set a value as JSON
-    --set-file	Set a value to the content of a file
+    assert_snapshot!(run_completion(&["render", "--set"]), @r#"
+    --set	Set one or more values, e.g. broker.groups=2,version=5.5.0
+    --set-string	Set a value as a string, even if it looks like a number, e.g. clusterName=1
+    --set-json	Set a value as JSON, e.g. 'broker.config={"fileReservedTime":48}'
+    --set-file	Set a value to the content of a file, e.g. broker.jvm.options[0]=option.txt
     :4
-    ");
+    "#);
     assert_snapshot!(run_completion(&["render", "-o", ""]), @r"
     yaml
     json

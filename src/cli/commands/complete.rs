@@ -51,14 +51,12 @@ fn find_flag<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
 
 fn complete_flags(command: &Command, prefix: &str) -> String {
     let visible = command.get_arguments().filter(|arg| !arg.is_hide_set());
-    let named = visible.filter_map(|arg| Some((format!("--{}", arg.get_long()?), first_help_sentence(arg))));
+    let named = visible.filter_map(|arg| Some((format!("--{}", arg.get_long()?), help_text(arg))));
     format_candidates(named, prefix) + DIRECTIVE_NO_FILES
 }
 
-fn first_help_sentence(arg: &Arg) -> String {
-    let help = arg.get_help().map(ToString::to_string).unwrap_or_default();
-    let short = help.split(", e.g. ").next().unwrap_or_default();
-    short.split(". ").next().unwrap_or_default().to_owned()
+fn help_text(arg: &Arg) -> String {
+    arg.get_help().map(ToString::to_string).unwrap_or_default()
 }
 
 fn complete_subcommands(command: &Command, prefix: &str) -> String {

@@ -206,8 +206,8 @@ export interface LintCoverage {
 /** The assessment of a snapshot. The cluster's problems are the response's diagnostics. */
 export interface ClusterStatus {
   health: "healthy" | "problem" | "unknown";
-  /** The verdict line and the table of broker groups. */
-  overview: string;
+  /** The verdict line, followed by the tables. A table without rows is an empty string. */
+  sections: string[];
   /** The failed requests, and the checks that are unknown or do not apply. */
   coverage: string;
 }

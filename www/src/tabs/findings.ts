@@ -36,8 +36,8 @@ export function renderFindings(context: AppContext, findings: readonly Finding[]
 }
 
 /** Renders the report of `rmq status`: the verdict, the tables, the findings, and what was not checked. */
-export function renderStatus(context: AppContext, findings: readonly Finding[], { overview = "", coverage = "" }: Partial<ClusterStatus>): HTMLElement {
-  const [verdict = "", ...tables] = overview.split("\n\n");
+export function renderStatus(context: AppContext, findings: readonly Finding[], { sections = [], coverage = "" }: Partial<ClusterStatus>): HTMLElement {
+  const [verdict = "", ...tables] = sections;
   const preformatted = (text: string) => text !== "" && h("pre", { tabindex: 0 }, text);
   return h("section", { class: "health" },
     h("h2", {}, context.t("clusterHealth")), verdict !== "" && h("p", {}, h("strong", {}, ...renderInlineCode(verdict))),

@@ -22,6 +22,8 @@ pub(crate) struct Response {
     health: Health,
     /// The verdict line and the table of broker groups.
     overview: String,
+    /// The parts of `overview`, starting with the verdict.
+    sections: Vec<String>,
     /// The failed requests, and the checks that are unknown or do not apply.
     coverage: String,
 }
@@ -33,6 +35,8 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     pipeline::status(sources, file, &[]).and_then(|status| {
         let overview = output::status::overview(&status, translator);
         let coverage = output::status::coverage(&status, translator);
-        Report { value: Some(Response { health: status.health, overview, coverage }), diagnostics: status.findings }
+        let sections = output::status::overview_sections(&status, translator);
+        let response = Response { health: status.health, overview, sections, coverage };
+        Report { value: Some(response), diagnostics: status.findings }
     })
 }
