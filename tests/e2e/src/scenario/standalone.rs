@@ -69,10 +69,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
     let mut reconciliation =
         audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
+    measured.record_reconciliation(&reconciliation);
     // Messages acknowledged just before the power loss may be lost, so remove them from the list of losses.
     let unflushed = reconciliation.lost.extract_if(.., |message| last_ack_ms - message.at < FLUSH_WINDOW_MS).count();
     measured.notes.push(format!("{unflushed} messages were not yet on the disk"));
-    measured.record_reconciliation(&reconciliation);
     Assertion::NothingLost.check(reconciliation.lost.is_empty(), || reconciliation.describe_lost())?;
     harness.delete_release(&release)
 }
