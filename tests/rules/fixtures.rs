@@ -102,7 +102,8 @@ fn suggested_edits_are_valid_values_and_resolve_their_findings() {
                 let assignment = format!("{}={}", edit.field, edit.value);
                 for after in render(&name, &read(&path), Some(&assignment), &[]).diagnostics.iter() {
                     let is_rejected = [code::UNKNOWN_KEY, code::WRONG_TYPE].contains(&after.code);
-                    assert!(!is_rejected && after != finding, "{path} with {assignment}: {}", after.message);
+                    let remains = after.message == finding.message;
+                    assert!(!is_rejected && !remains, "{path} with {assignment}: {}", after.message);
                 }
                 applied += 1;
             }
