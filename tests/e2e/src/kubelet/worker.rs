@@ -275,16 +275,22 @@ impl PodWorker {
     fn run_pre_stop(&self) {
         for state in &self.containers {
             let (Some(hook), Some((container, _))) = (&state.spec.lifecycle.pre_stop, &state.running) else { continue };
+            let mut is_killed = false;
             let result = thread::scope(|scope| {
                 let running = scope.spawn(|| container.run_hook(&hook.exec.command));
                 while !running.is_finished() {
                     if self.handle.take_kill_request() {
+                        is_killed = true;
                         self.signal_containers(Signal::SIGKILL, |_| true);
                     }
                     thread::sleep(Duration::from_millis(20));
                 }
                 running.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
             });
+            // A requested kill, as at the end of a scenario, also ends the hook. The hook is not at fault.
+            if is_killed {
+                return;
+            }
             // A failed hook does not prevent termination.
             if let Err(error) = result {
                 self.shared.record_event(&format!("{}: preStop: {error:#}", self.handle.name));
