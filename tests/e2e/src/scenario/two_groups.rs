@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::harness::{Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario, faults, status};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, status};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -16,7 +16,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "two-groups",
     description: "topics on two broker groups: one group loses its quorum, and the other stays writable",
     tier: RunTier::All,
-    tools: &[],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
