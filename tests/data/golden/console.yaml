@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: c67a65d07eb4e2b9a3dd77e8d2c71ee1053bcef31399d4697d552f793183d7c4
+  # SHA-256: a0bd9516435f1698ccd6e1813e22a49011f60b375922c3d7c6b3d65ca12ee780
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

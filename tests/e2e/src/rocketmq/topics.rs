@@ -84,7 +84,12 @@ impl MetadataEntry {
     /// Returns true if the master of a broker group has this topic, consumer group or offset.
     pub fn exists(&self, cluster: &Cluster, group: &str) -> Result<bool> {
         let (_, master) = group_and_master(cluster, group)?;
-        Ok(self.fetch_table(cluster, &master)?.names.contains_key(&self.name))
+        self.exists_on(cluster, &master)
+    }
+
+    /// Returns true if the broker at this address has this topic, consumer group or offset.
+    pub fn exists_on(&self, cluster: &Cluster, broker: &str) -> Result<bool> {
+        Ok(self.fetch_table(cluster, broker)?.names.contains_key(&self.name))
     }
 }
 

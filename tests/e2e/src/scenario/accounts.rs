@@ -246,8 +246,6 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    // Replicas sync topics every ten seconds, separately from messages. A broker elected earlier has no topics.
-    std::thread::sleep(Duration::from_secs(25));
     // Kill masters until the emptied broker is elected. The group has only two other brokers.
     let mut killed_masters = Vec::new();
     let master_name = || faults::await_master(release, BROKER_GROUP).map(|(_, master)| master.name.clone());

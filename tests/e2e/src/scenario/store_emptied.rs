@@ -38,11 +38,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     empty_directory(&store)?;
     log_progress(&format!("the store of {} is empty", emptied_pod.name));
     emptied_pod.allow_restart();
-    traffic.await_acknowledgements()?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    if release.pods("controller").is_empty() {
+        // DLedger syncs topics separately from messages, every ten seconds.
+        traffic.await_topic_sync(BROKER_GROUP)?;
+    } else {
+        // The broker is in sync, so the controllers could elect it now.
+        traffic.ensure_metadata_on(&master_address)?;
+    }
+    traffic.await_acknowledgements()?;
     faults::await_catch_up(release, BROKER_GROUP)?;
-    // Topics are synced separately from messages, every ten seconds.
-    traffic.await_topic_sync(BROKER_GROUP)?;
     // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
     let (next_address, next_master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with one refilled member left", next_master.name))?;

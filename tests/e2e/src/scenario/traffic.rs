@@ -145,6 +145,17 @@ impl<'a> Traffic<'a> {
         create_topics(self.release, group, slice::from_ref(&self.topic), sync_timeout(self.release))
     }
 
+    /// Fails unless a broker already has the client's topic and the idle consumer group's offset.
+    pub fn ensure_metadata_on(&self, broker: &str) -> Result<()> {
+        let mut entries = vec![("topic", MetadataEntry::topic(&self.topic, 1))];
+        entries.extend(self.idle_consumer_offset.iter().map(|(_, offset)| ("offset", offset.clone())));
+        for (kind, entry) in entries {
+            let exists = self.release.with_admin_client(|cluster| entry.exists_on(cluster, broker))?;
+            Assertion::ConsumerOffsetsKept.check(exists, || format!("{broker} does not have the {kind}"))?;
+        }
+        Ok(())
+    }
+
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
     /// `group` is the broker group. Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates

@@ -9,6 +9,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.rocksdb.RocksDBException;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class GuardedHaService extends AutoSwitchHAService {
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final MessageStoreConfig config;
+    private final MetadataGate metadata;
 
     /** A fence raises the setting at run time, but must not fail the sends that already wait. */
     private final int unfencedMinimum;
@@ -34,6 +36,11 @@ final class GuardedHaService extends AutoSwitchHAService {
         this.store = store;
         config = store.getMessageStoreConfig();
         unfencedMinimum = config.getMinInSyncReplicas();
+        metadata =
+                new MetadataGate(
+                        new MetadataCopy(broker),
+                        task -> new Thread(task, "rmq-metadata").start(),
+                        line -> System.out.println("rmq-agent: " + line));
     }
 
     @Override
@@ -44,9 +51,15 @@ final class GuardedHaService extends AutoSwitchHAService {
     }
 
     @Override
+    public boolean changeToMaster(int epoch) throws RocksDBException {
+        metadata.onElected();
+        return super.changeToMaster(epoch);
+    }
+
+    @Override
     public boolean changeToSlave(String master, int epoch, Long brokerId) {
         if (getHAClient() == null && epoch >= getLastEpoch()) {
-            PromptHaClient.install(this, brokerId);
+            PromptHaClient.install(this, brokerId, metadata);
         }
         return super.changeToSlave(master, epoch, brokerId);
     }

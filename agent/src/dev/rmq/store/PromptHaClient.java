@@ -10,31 +10,92 @@ import java.lang.reflect.Field;
 import java.nio.channels.Selector;
 
 /**
- * A replica's replication client, without the idle waits of a master change.
+ * A replica's replication client. It waits for the {@link MetadataGate}, and removes the idle waits
+ * of a master change.
  *
  * <p>After the handshake, RocketMQ's client waits a second for data, while the master waits for the
  * client's offset. Heartbeats and reconnects keep their timing, on which elections rely.
  */
 final class PromptHaClient extends AutoSwitchHAClient {
+    /** The master closes a silent connection after 20 s. */
+    private static final int MAX_SILENCE_MS = 15_000;
+
+    private static final int POLL_MS = 20;
+
+    private final EpochFileCache epochs;
+    private final MetadataGate metadata;
     private final Field lastWrite =
             ReplicationGuard.field(AutoSwitchHAClient.class, "lastWriteTimestamp");
     private final Field selector = ReplicationGuard.field(AutoSwitchHAClient.class, "selector");
 
-    private PromptHaClient(AutoSwitchHAService service, EpochFileCache epochs, Long brokerId)
+    private PromptHaClient(
+            AutoSwitchHAService service,
+            EpochFileCache epochs,
+            Long brokerId,
+            MetadataGate metadata)
             throws IOException, NoSuchFieldException {
         super(service, service.getDefaultMessageStore(), epochs, brokerId);
+        this.epochs = epochs;
+        this.metadata = metadata;
     }
 
     /** After a failure, the service creates RocketMQ's own client. */
-    static void install(AutoSwitchHAService service, Long brokerId) {
+    static void install(AutoSwitchHAService service, Long brokerId, MetadataGate metadata) {
         try {
             Object epochs =
                     ReplicationGuard.field(AutoSwitchHAService.class, "epochCache").get(service);
             ReplicationGuard.field(AutoSwitchHAService.class, "haClient")
-                    .set(service, new PromptHaClient(service, (EpochFileCache) epochs, brokerId));
+                    .set(
+                            service,
+                            new PromptHaClient(
+                                    service, (EpochFileCache) epochs, brokerId, metadata));
         } catch (ReflectiveOperationException | IOException | LinkageError e) {
-            System.out.println("rmq-agent: a master change takes a second longer: " + e);
+            System.out.println("rmq-agent: " + MetadataGate.UNPROTECTED + e);
         }
+    }
+
+    /** Waits while connected, because the coordinator restarts a replica without a connection. */
+    @Override
+    public boolean connectMaster() throws IOException {
+        metadata.onDisconnected(now());
+        while (!isStopped()) {
+            String haAddress = getHaMasterAddress();
+            if (!super.connectMaster()) {
+                return false;
+            }
+            if (haAddress != null && !haAddress.isEmpty() && awaitMetadata(haAddress)) {
+                return true;
+            }
+            closeMaster();
+        }
+        return false;
+    }
+
+    /** Returns false if the connection must be replaced. */
+    private boolean awaitMetadata(String haAddress) {
+        long connectedAt = now();
+        while (!metadata.isOpen(
+                brokerAt(haAddress), epochs.getEntrySize() == 0, connectedAt, now())) {
+            waitForRunning(POLL_MS);
+            // The coordinator clears the address for a moment to wake this thread.
+            String wanted = getHaMasterAddress();
+            boolean hasMoved = !haAddress.equals(wanted) && !"".equals(wanted);
+            if (isStopped() || hasMoved || now() - connectedAt > MAX_SILENCE_MS) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The master's advertised host may not be reachable yet, for example a new load balancer. */
+    private String brokerAt(String haAddress) {
+        String advertised = getMasterAddress();
+        return haAddress.substring(0, haAddress.lastIndexOf(':'))
+                + advertised.substring(advertised.lastIndexOf(':'));
+    }
+
+    private static long now() {
+        return System.nanoTime() / 1_000_000;
     }
 
     @Override

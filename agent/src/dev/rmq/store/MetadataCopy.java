@@ -1,0 +1,94 @@
+package dev.rmq.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.broker.out.BrokerOuterAPI;
+import org.apache.rocketmq.broker.slave.SlaveSynchronize;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+import org.apache.rocketmq.remoting.protocol.body.HARuntimeInfo;
+import org.apache.rocketmq.store.config.BrokerRole;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** Copies a master's topics, consumer groups and offsets to this broker's store. */
+final class MetadataCopy implements MetadataGate.Copy {
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final BrokerController broker;
+
+    MetadataCopy(BrokerController broker) {
+        this.broker = broker;
+    }
+
+    @Override
+    public void from(String master) throws Exception {
+        // The address can be a former master's, which may itself have a new volume.
+        byte[] status = read(master, RequestCode.GET_BROKER_HA_STATUS);
+        if (!HARuntimeInfo.decode(status, HARuntimeInfo.class).isMaster()) {
+            throw new IOException("it is not the master");
+        }
+        BrokerOuterAPI api = broker.getBrokerOuterAPI();
+        Map<String, ?> topics = api.getAllTopicConfig(master).getTopicConfigTable();
+        Map<String, ?> groups =
+                api.getAllSubscriptionGroupConfig(master).getSubscriptionGroupTable();
+
+        requireReplica();
+        SlaveSynchronize stock = new SlaveSynchronize(broker);
+        stock.setMasterAddr(master);
+        stock.syncAll();
+        stock.syncTimerCheckPoint();
+        // RocketMQ only logs its failures.
+        requireCopied("topic", topics, broker.getTopicConfigManager().getTopicConfigTable());
+        requireCopied(
+                "group", groups, broker.getSubscriptionGroupManager().getSubscriptionGroupTable());
+        copyOffsets(master);
+    }
+
+    /** In 5.5.0, only the manager can parse its own table (apache/rocketmq#10284). */
+    private void copyOffsets(String master) throws Exception {
+        ConsumerOffsetManager source = new ConsumerOffsetManager();
+        source.decode(new String(read(master, RequestCode.GET_ALL_CONSUMER_OFFSET), UTF_8));
+        ConsumerOffsetManager target = broker.getConsumerOffsetManager();
+        for (String key : source.getOffsetTable().keySet()) {
+            requireReplica();
+            String[] names = key.split("@", 2);
+            for (Map.Entry<Integer, Long> queue : source.getOffsetTable().get(key).entrySet()) {
+                target.commitOffset(master, names[1], names[0], queue.getKey(), queue.getValue());
+            }
+        }
+        target.persist();
+    }
+
+    /** A broker that was elected during the copy keeps its own metadata. */
+    private void requireReplica() throws IOException {
+        if (broker.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE) {
+            throw new IOException("this broker has replaced it");
+        }
+    }
+
+    private static void requireCopied(String kind, Map<String, ?> source, Map<String, ?> target)
+            throws IOException {
+        for (String name : source.keySet()) {
+            if (!target.containsKey(name)) {
+                throw new IOException(kind + " " + name + " is missing");
+            }
+        }
+    }
+
+    private byte[] read(String master, int code) throws Exception {
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        RemotingCommand response =
+                broker.getBrokerOuterAPI()
+                        .getRemotingClient()
+                        .invokeSync(master, request, TIMEOUT_MS);
+        if (response.getCode() != ResponseCode.SUCCESS) {
+            throw new IOException("request " + code + " failed with code " + response.getCode());
+        }
+        return response.getBody();
+    }
+}
