@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: a0bd9516435f1698ccd6e1813e22a49011f60b375922c3d7c6b3d65ca12ee780
+  # SHA-256: "87d70b57ca600f1e6903eb094e2cab5db7d6d203c9b2d423e4dc4ad13eaf8549"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -137,6 +137,15 @@ impl Host {
         run_nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }
 
+    /// Runs `action` while this host's packets to a TCP port are silently dropped.
+    pub fn with_blocked_port(&self, port: u16, action: impl FnOnce() -> Result<()>) -> Result<()> {
+        let chain = format!("type filter hook postrouting priority 0; tcp dport {port} drop;");
+        self.in_namespace(|| run_nft(&format!("table ip blocked {{ chain out {{ {chain} }}; }}")))??;
+        let result = action();
+        self.in_namespace(|| run_nft("delete table ip blocked"))??;
+        result
+    }
+
     /// Returns the path of the network namespace.
     pub fn netns_path(&self) -> String {
         format!("/run/netns/{}", self.name)

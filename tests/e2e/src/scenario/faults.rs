@@ -207,7 +207,9 @@ pub fn ensure_replication_guard(release: &Release) -> Result<()> {
     let logs = release.pod_logs(&format!("{}-broker", Release::DEFAULT_NAME));
     let is_active =
         logs.contains("the replication guard is active") && !logs.contains("cannot install the replication");
-    Assertion::Ready.check(is_active, || "the brokers have no replication guard".to_owned())
+    Assertion::Ready.check(is_active, || "the brokers have no replication guard".to_owned())?;
+    let has_copied = logs.contains("copied topics and offsets") && !logs.contains("can be elected before it has");
+    Assertion::Ready.check(has_copied, || "the replicas did not copy their master's metadata".to_owned())
 }
 
 /// Records a container's termination, and fails unless it was a clean shutdown on SIGTERM.

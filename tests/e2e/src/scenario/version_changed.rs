@@ -47,6 +47,7 @@ fn change_rocketmq_version(
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    faults::ensure_replication_guard(&release)?;
     let plan = guide.step_output("plan")?;
     Assertion::Commands.check(plan.contains("rocketmq-broker"), || format!("the plan names no broker:\n{plan}"))?;
     // The guide's step `look` prints a diff of the manifests.

@@ -57,6 +57,10 @@ final class MetadataCopy implements MetadataGate.Copy {
         for (String key : source.getOffsetTable().keySet()) {
             requireReplica();
             String[] names = key.split("@", 2);
+            if (names.length < 2) {
+                // No consumer can read this entry.
+                continue;
+            }
             for (Map.Entry<Integer, Long> queue : source.getOffsetTable().get(key).entrySet()) {
                 target.commitOffset(master, names[1], names[0], queue.getKey(), queue.getValue());
             }

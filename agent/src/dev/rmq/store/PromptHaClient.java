@@ -1,5 +1,6 @@
 package dev.rmq.store;
 
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
@@ -17,11 +18,9 @@ import java.nio.channels.Selector;
  * client's offset. Heartbeats and reconnects keep their timing, on which elections rely.
  */
 final class PromptHaClient extends AutoSwitchHAClient {
-    /** The master closes a silent connection after 20 s. */
-    private static final int MAX_SILENCE_MS = 15_000;
-
     private static final int POLL_MS = 20;
 
+    private final MessageStoreConfig config;
     private final EpochFileCache epochs;
     private final MetadataGate metadata;
     private final Field lastWrite =
@@ -35,6 +34,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
             MetadataGate metadata)
             throws IOException, NoSuchFieldException {
         super(service, service.getDefaultMessageStore(), epochs, brokerId);
+        config = service.getDefaultMessageStore().getMessageStoreConfig();
         this.epochs = epochs;
         this.metadata = metadata;
     }
@@ -58,12 +58,16 @@ final class PromptHaClient extends AutoSwitchHAClient {
     @Override
     public boolean connectMaster() throws IOException {
         metadata.onDisconnected(now());
+        long connectedAt = Long.MAX_VALUE;
         while (!isStopped()) {
             String haAddress = getHaMasterAddress();
             if (!super.connectMaster()) {
                 return false;
             }
-            if (haAddress != null && !haAddress.isEmpty() && awaitMetadata(haAddress)) {
+            connectedAt = Math.min(connectedAt, now());
+            if (haAddress != null
+                    && !haAddress.isEmpty()
+                    && awaitMetadata(haAddress, connectedAt)) {
                 return true;
             }
             closeMaster();
@@ -71,16 +75,17 @@ final class PromptHaClient extends AutoSwitchHAClient {
         return false;
     }
 
-    /** Returns false if the connection must be replaced. */
-    private boolean awaitMetadata(String haAddress) {
-        long connectedAt = now();
+    /** Returns false if the connection must be replaced, which does not restart the wait. */
+    private boolean awaitMetadata(String haAddress, long connectedAt) {
+        // The master closes a connection that is silent for the whole interval.
+        long reconnectAt = now() + config.getHaHousekeepingInterval() / 2;
         while (!metadata.isOpen(
                 brokerAt(haAddress), epochs.getEntrySize() == 0, connectedAt, now())) {
             waitForRunning(POLL_MS);
             // The coordinator clears the address for a moment to wake this thread.
             String wanted = getHaMasterAddress();
             boolean hasMoved = !haAddress.equals(wanted) && !"".equals(wanted);
-            if (isStopped() || hasMoved || now() - connectedAt > MAX_SILENCE_MS) {
+            if (isStopped() || hasMoved || now() > reconnectAt) {
                 return false;
             }
         }
