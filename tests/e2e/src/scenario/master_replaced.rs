@@ -20,9 +20,9 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    faults::ensure_replication_guard(release)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
+    faults::ensure_replication_guard(release)?;
 
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
