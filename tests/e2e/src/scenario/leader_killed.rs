@@ -1,4 +1,6 @@
-//! Kills the master and then the next master, and checks that no acknowledged message is lost.
+//! Kills or stops one master after another, and checks that no acknowledged message is lost.
+
+use std::collections::BTreeSet;
 
 use anyhow::Result;
 
@@ -11,40 +13,51 @@ use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
-    description: "kill -9 of the master (kept down), then its successor (restarted): no acknowledged message is lost",
+    description: "masters are killed or stopped until a restarted broker is master again and is killed too: no \
+            acknowledged message is lost",
     tier: RunTier::All,
     tools: &[],
     run,
 };
 
 /// The same scenario in controller mode. It is not in the default run, because `cargo xtask test` covers it.
-pub const WITH_CONTROLLERS: Scenario = SCENARIO
-    .with_controllers(
-        "master-killed",
-        "controller mode on 5.5.0: kill -9 of the master (kept down), then of its successor (restarted)",
-    )
-    .only_in_full_runs();
+pub const WITH_CONTROLLERS: Scenario =
+    SCENARIO.with_controllers("master-killed", "controller mode on 5.5.0: `leader-killed`");
 
-/// Kills the master and keeps it down until a failover, then kills the next master and lets it restart. Checks
-/// `rmq status` after each, and that no acknowledged message is lost.
+/// Kills the first master and keeps it down until a failover, and stops the second gracefully. Then kills each later
+/// master, up to and including one that has already restarted.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
-    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("kill -9 {}", pod.name))?;
-    pod.keep_down()?;
+
+    let (master_address, first) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kill -9 {}", first.name))?;
+    first.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
-    pod.allow_restart();
+    first.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
-    faults::kill_and_await_restart(release, &pod)?;
-    traffic.await_acknowledgements()?;
+
+    let (_, second) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("SIGTERM {}", second.name))?;
+    faults::stop_and_await_replacement(release, &second, measured)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+
+    let mut restarted = BTreeSet::from([first.name.clone(), second.name.clone()]);
+    loop {
+        traffic.await_acknowledgements()?;
+        let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
+        traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
+        faults::kill_and_await_restart(release, &pod)?;
+        traffic.await_acknowledgements()?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        if !restarted.insert(pod.name.clone()) {
+            break;
+        }
+    }
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)
 }

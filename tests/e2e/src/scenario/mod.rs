@@ -44,7 +44,6 @@ mod host_network;
 mod java_client;
 mod known_defect;
 mod leader_killed;
-mod leader_restarted;
 mod lint;
 mod live;
 mod load_balancers;
@@ -149,7 +148,6 @@ pub const ALL: &[&Scenario] = &[
     &leader_killed::SCENARIO,
     &outside::BY_NAME,
     &clients::BY_NAME,
-    &leader_restarted::SCENARIO,
     &network_cut::SCENARIO,
     &rolling_restart::SCENARIO,
     &quorum_lost::SCENARIO,
@@ -160,7 +158,6 @@ pub const ALL: &[&Scenario] = &[
     // The drain scenario is the last to use this shared cluster, because it leaves several name servers on one node.
     &placement::DRAIN,
     &leader_killed::WITH_CONTROLLERS,
-    &leader_restarted::WITH_CONTROLLERS,
     &network_cut::WITH_CONTROLLERS,
     &rolling_restart::WITH_CONTROLLERS,
     &all_killed::WITH_CONTROLLERS,
