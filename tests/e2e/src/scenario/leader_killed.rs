@@ -24,7 +24,7 @@ pub const SCENARIO: Scenario = Scenario {
 pub const WITH_CONTROLLERS: Scenario =
     SCENARIO.with_controllers("master-killed", "controller mode on 5.5.0: `leader-killed`");
 
-/// Kills the first master and keeps it down until a failover, and stops the second gracefully. Then kills each later
+/// Stops the first master gracefully, and kills the second and keeps it down until a failover. Then kills each later
 /// master, up to and including one that has already restarted.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
@@ -32,18 +32,19 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
 
-    let (master_address, first) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("kill -9 {}", first.name))?;
-    first.keep_down()?;
+    let (_, first) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("SIGTERM {}", first.name))?;
+    faults::stop_and_await_replacement(release, &first, measured)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+
+    let (master_address, second) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kill -9 {}", second.name))?;
+    second.keep_down()?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
-    first.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-
-    let (_, second) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("SIGTERM {}", second.name))?;
-    faults::stop_and_await_replacement(release, &second, measured)?;
+    second.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 
     let mut restarted = BTreeSet::from([first.name.clone(), second.name.clone()]);
