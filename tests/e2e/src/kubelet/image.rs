@@ -46,7 +46,7 @@ impl Image {
         }
         let jars = if image_name == "rocketmq" { tools.rocketmq.get(tag) } else { None };
         let Some(jars) = jars else {
-            bail!("no judge stands for the image {reference}");
+            bail!("cannot run the image {reference}; a scenario must list each RocketMQ version in its `tools`");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));
         Ok(Self::RocketMq(ImageContent { home, jars: jars.clone(), java_home: tools.java_home.clone() }))

@@ -292,7 +292,11 @@ pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
         let passed = report.run_and_record(scenario.name, |measured| {
             let result = (scenario.run)(harness, measured);
             harness.record_kubelet_data(measured);
-            let result = result.and_then(|()| harness.check_testbed_health());
+            let result = match (result, harness.check_testbed_health()) {
+                // A fault of the testbed is often the cause of the scenario's error.
+                (Err(error), Err(fault)) => Err(error.context(format!("{fault:#}"))),
+                (result, health) => result.and(health),
+            };
             match &result {
                 Ok(()) => log_progress(&format!("{}: passed", scenario.name)),
                 Err(error) => log_progress(&format!("{}: FAILED: {error:#}", scenario.name)),

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
@@ -19,7 +19,7 @@ pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
     name: "five-members",
     description: "five brokers on three nodes: rmq warns about two Pods, and exactly two stay Pending",
     tier: RunTier::All,
-    tools: &[],
+    tools: &[ROCKETMQ_5],
     run: check_excess_brokers_pending,
 };
 
