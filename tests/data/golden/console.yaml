@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "87d70b57ca600f1e6903eb094e2cab5db7d6d203c9b2d423e4dc4ad13eaf8549"
+  # SHA-256: "74e8fdc0bc7175f93df1b607fc45afffb056b7ba524173928a23322e34fc9011"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -3,14 +3,16 @@ package dev.rmq.agent.ha;
 import dev.rmq.agent.remoting.Response;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads a master's requests for a switchover from the name servers.
  *
  * <p>Controllers replace a master that cannot reach them for 10 s, without fencing it. Such a
- * master therefore rewrites an entry each second. Only a changing entry counts: an old one means
- * nothing.
+ * master therefore rewrites an entry each second. The entry must change twice on one name server,
+ * because a single change can be a delayed write.
  */
 final class SwitchoverRequests {
     static final int INTERVAL_MS = 1000;
@@ -25,9 +27,9 @@ final class SwitchoverRequests {
     private final Member master;
     private final Map<String, Poll> polls = new HashMap<>();
     private final Map<String, Call> readings = new HashMap<>();
+    private final Set<String> changedServers = new HashSet<>();
     private long firstChangeAt;
     private long lastChangeAt = StateMachine.NEVER;
-    private String firstValue;
 
     SwitchoverRequests(StateMachine machine, Member master) {
         this.machine = machine;
@@ -42,7 +44,7 @@ final class SwitchoverRequests {
             Call call = poll.take();
             if (call != null
                     && (call.isSuccess() || call.response.code == Response.QUERY_NOT_FOUND)) {
-                isRequested |= observe(readings.put(nameServer, call), call);
+                isRequested |= observe(nameServer, call);
             }
             poll.send(
                     nameServer,
@@ -52,7 +54,8 @@ final class SwitchoverRequests {
         return isRequested;
     }
 
-    private boolean observe(Call previous, Call latest) {
+    private boolean observe(String nameServer, Call latest) {
+        Call previous = readings.put(nameServer, latest);
         String value = value(latest);
         if (previous == null
                 || machine.since(previous.sentAt) > MAX_GAP_MS
@@ -62,10 +65,11 @@ final class SwitchoverRequests {
         }
         if (machine.since(lastChangeAt) > MAX_GAP_MS) {
             firstChangeAt = machine.now;
-            firstValue = value;
+            changedServers.clear();
         }
         lastChangeAt = machine.now;
-        return !value.equals(firstValue)
+        boolean isRepeated = !changedServers.add(nameServer);
+        return isRepeated
                 && machine.controllers.after(firstChangeAt) != null
                 && machine.since(machine.controllers.changedAt) >= CONTROLLER_UPTIME_MS;
     }

@@ -155,6 +155,28 @@ public class CoordinatorTest {
     }
 
     @Test
+    public void aSwitchoverRequestMustChangeOnOneNameServer() {
+        setting = "namesrvAddr=n0:9876;n1:9876;n2:9876";
+        start("10.0.0.9");
+        servers.controller(0, 4, "01").status(LOCAL, RECEIVING).config("b0:10911", 2, "b0", 6);
+        for (int i = 0; i < 3; i++) {
+            servers.respond("n" + i + ":9876", GET_KV_CONFIG, value(""));
+        }
+        servers.run(5000);
+        // Delayed writes arrive one after another. Neither round may count, nor both together.
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 3; i++) {
+                servers.respond("n" + i + ":9876", GET_KV_CONFIG, value(round + "" + i)).run(1000);
+            }
+            servers.run(10_000);
+            assertEquals(0, servers.sent(UPDATE_BROKER_CONFIG).size());
+        }
+        servers.respond("n1:9876", GET_KV_CONFIG, value("20")).run(1000);
+        servers.respond("n1:9876", GET_KV_CONFIG, value("21")).run(2000);
+        assertFalse(servers.sent(UPDATE_BROKER_CONFIG).isEmpty());
+    }
+
+    @Test
     public void restartsAReplicaThatHasNoConnectionToItsMaster() {
         String[][] cases = {
             {"10.0.0.9", "10.0.0.9:41662", "0"},
