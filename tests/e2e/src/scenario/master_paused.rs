@@ -8,7 +8,7 @@ use anyhow::Result;
 use super::controllers::group_state;
 use super::gaps::MAX_UNTUNED_SEND_GAP;
 use super::harness::{BROKER_GROUP, Harness};
-use super::message_kinds::{DELIVERY_TIMEOUT, start_mixed_traffic, stop_and_verify_delivery};
+use super::message_kinds::{start_mixed_traffic, stop_and_verify_delivery};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
@@ -30,6 +30,10 @@ const PAUSE_SECONDS: [u64; 20] = [6, 7, 8, 9, 12, 5, 6, 7, 8, 15, 6, 7, 9, 6, 20
 
 /// Open transactions would triple the duration: they delay the old master's demotion until its coordinator restarts it.
 const MESSAGE_KINDS: [&str; 4] = ["normal", "delayed", "timer", "retried"];
+
+/// A resumed broker can register a queued heartbeat on a closed connection, and then lists that consumer twice. Some
+/// queues have no reader until the entry expires (120 s), the broker scans (10 s) and the client rebalances (20 s).
+const DELIVERY_TIMEOUT: Duration = Duration::from_mins(3);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("paused", &[], measured)?;
