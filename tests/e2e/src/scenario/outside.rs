@@ -24,12 +24,10 @@ pub const BY_NAME: Scenario = Scenario {
     run: run_with_host_names,
 };
 
-pub const WITH_CONTROLLERS: Scenario = BY_NAME
-    .with_controllers(
-        "master-outside",
-        "controller mode on 5.5.0: `outside`, with the leader controller on the master's node",
-    )
-    .only_in_full_runs();
+pub const WITH_CONTROLLERS: Scenario = BY_NAME.with_controllers(
+    "master-outside",
+    "controller mode on 5.5.0: `outside`, with the leader controller on the master's node",
+);
 
 pub const REBOOTED: Scenario = Scenario {
     name: "node-rebooted",

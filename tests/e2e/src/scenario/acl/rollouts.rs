@@ -37,7 +37,7 @@ pub const ENABLED: Scenario = Scenario {
         roll_out(&old, &release, &["acl.enforce=false", "acl.enforce=true"], measured)?;
         harness.delete_release(&release)
     },
-    ..UPGRADED.only_in_full_runs()
+    ..UPGRADED
 };
 
 pub const VERSION_5_5_1: Scenario = Scenario {
@@ -50,7 +50,7 @@ pub const VERSION_5_5_1: Scenario = Scenario {
         roll_out(&release.upgrade(&[])?, &release, &["version=5.5.1"], measured)?;
         harness.delete_release(&release)
     },
-    ..UPGRADED.only_in_full_runs()
+    ..UPGRADED
 };
 
 const NAMESPACE: &str = "upgraded";
