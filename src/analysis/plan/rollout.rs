@@ -76,7 +76,7 @@ pub(super) struct Rollout<'a> {
     is_upgrade: bool,
     /// Warnings about what can stall the rollout, such as an image that cannot be pulled.
     stall_warnings: Vec<Message>,
-    /// True if the old and new brokers both match the configuration of the failover benchmark in docs/modes.md.
+    /// True if the old and new brokers both match the configuration of the failover benchmark in docs/measurements.md.
     is_measured: bool,
     /// True if the stopping masters forward requests.
     forwards: bool,
@@ -129,7 +129,7 @@ impl<'a> Rollout<'a> {
     }
 }
 
-/// Returns true if a broker workload has the configuration of the failover benchmark in docs/modes.md.
+/// Returns true if a broker workload has the configuration of the failover benchmark in docs/measurements.md.
 fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
     let containers = resource.value.pod_spec().items("containers");
@@ -187,7 +187,7 @@ impl RolloutOutage<'_> {
         } else if show_measured_pause && rollout.forwards {
             msg!(
                 "Brokers restart one at a time. A stopping master forwards requests, so clients with default settings \
-                 pause for up to 2 s, and their sends succeed"
+                 pause for about 2 s, and their sends succeed"
             )
         } else if show_measured_pause && rollout.is_measured {
             msg!(
