@@ -1,5 +1,6 @@
 //! Differential test: rmq's schema check and k8s-openapi must agree on objects with one value of the wrong type.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use rmq::diagnostic::{Diagnostics, code};
@@ -13,14 +14,16 @@ pub(super) fn check_schema(object: &Value) -> Diagnostics {
 }
 
 /// Replaces each value below `pointer` with values of other JSON types, one at a time. Calls `check` with each mutated
-/// copy of `root`.
-fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, Value)) {
+/// copy of `root`. Skips the fields in `visited`, because a field has the same type in every object of a kind.
+fn for_each_mutation(root: &Value, pointer: &str, visited: &mut BTreeSet<String>, check: &mut impl FnMut(&str, Value)) {
     let current = root.pointer(pointer).unwrap();
-    // 3,000,000,000 fits an int64 field, but not an int32 field.
-    for replacement in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {
-        let mut changed = root.clone();
-        *changed.pointer_mut(pointer).unwrap() = replacement;
-        check(pointer, changed);
+    if visited.insert(format!("{} {} {pointer}", root["apiVersion"], root["kind"])) {
+        // 3,000,000,000 fits an int64 field, but not an int32 field.
+        for replacement in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {
+            let mut changed = root.clone();
+            *changed.pointer_mut(pointer).unwrap() = replacement;
+            check(pointer, changed);
+        }
     }
     let keys: Vec<String> = match current {
         Value::Object(fields) => fields.keys().cloned().collect(),
@@ -30,7 +33,7 @@ fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, V
     for key in keys {
         // Escape the key for a JSON pointer.
         let key = key.replace('~', "~0").replace('/', "~1");
-        for_each_mutation(root, &format!("{pointer}/{key}"), check);
+        for_each_mutation(root, &format!("{pointer}/{key}"), visited, check);
     }
 }
 
@@ -64,12 +67,13 @@ fn golden_objects() -> Vec<Value> {
 fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
     let (mut agreements, mut rejections) = (0, 0);
     let mut mismatches = Vec::new();
+    let mut visited = BTreeSet::new();
     for object in golden_objects() {
         // Skip custom resources, for which k8s-openapi has no types.
         let Some(validate) = find_validator(&object) else { continue };
         assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
         let name = format!("{} {}", object["kind"], object["metadata"]["name"]);
-        for_each_mutation(&object, "", &mut |pointer, changed| {
+        for_each_mutation(&object, "", &mut visited, &mut |pointer, changed| {
             // `apiVersion` and `kind` select the schema, so skip them. Kubernetes ignores them in a PVC template.
             if pointer.is_empty() || pointer.ends_with("/apiVersion") || pointer.ends_with("/kind") {
                 return;
@@ -92,5 +96,5 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
         agreements,
         mismatches[..mismatches.len().min(20)].join("\n")
     );
-    assert!(agreements > 10_000 && rejections > 5_000, "{agreements} {rejections}");
+    assert!(agreements > 8_000 && rejections > 5_000, "{agreements} {rejections}");
 }
