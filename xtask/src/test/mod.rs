@@ -10,10 +10,10 @@ use std::panic::catch_unwind;
 use std::thread::JoinHandle;
 use std::time::Instant;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, anyhow, bail};
 
 use crate::bench::measure::child_cpu_time;
-use crate::prerequisites::PrerequisiteChecker;
+use crate::prerequisites::{Prerequisite, PrerequisiteChecker, UnmetPrerequisite};
 use steps::{STEPS, Step, Suite};
 use summary::{Outcome, StepResult, Summary};
 
@@ -46,16 +46,7 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
         .collect();
     let runnable_steps = steps.iter().filter(|(_, unmet)| unmet.is_none());
     let prefetch = start_prefetch(runnable_steps.filter_map(|(step, _)| step.prefetch).collect());
-    let mut summary = Summary::default();
-    let count = steps.len();
-    for (number, (step, unmet)) in steps.into_iter().enumerate() {
-        println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
-        let run_or_skip = || match unmet {
-            None => run_step(step),
-            Some(prerequisite) => Outcome::Skipped(prerequisite),
-        };
-        summary.steps.push(run_timed(step.name, run_or_skip)?);
-    }
+    let summary = run_steps(steps)?;
     // Wait for the prefetch thread, which can outlive a step that failed early.
     let _ = prefetch.join();
     println!("\n{summary}");
@@ -63,14 +54,51 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     if summary.is_success(fail_on_skip) { Ok(()) } else { bail!("not every step passed") }
 }
 
-/// Runs a step, then prints and returns its outcome and duration.
-fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
+/// The thread of the latest background step. It also returns the results of the background steps before it.
+type BackgroundThread = JoinHandle<Result<Vec<StepResult>>>;
+
+/// Starts the steps in order. At most one background step runs beside the others.
+fn run_steps(steps: Vec<(&'static Step, Option<UnmetPrerequisite>)>) -> Result<Summary> {
+    let mut summary = Summary::default();
+    let mut background: Option<BackgroundThread> = None;
+    let count = steps.len();
+    for (number, (step, unmet)) in steps.into_iter().enumerate() {
+        // A test cluster misses its timeouts if it shares the CPU.
+        if step.prerequisites.contains(&Prerequisite::Namespaces) {
+            summary.steps.extend(join_background(background.take())?);
+        }
+        println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
+        if step.is_background {
+            let previous = background.take();
+            background = Some(std::thread::spawn(move || {
+                let mut results = join_background(previous)?;
+                results.push(run_timed(step, unmet)?);
+                Ok(results)
+            }));
+        } else {
+            summary.steps.push(run_timed(step, unmet)?);
+        }
+    }
+    summary.steps.extend(join_background(background)?);
+    Ok(summary)
+}
+
+fn join_background(thread: Option<BackgroundThread>) -> Result<Vec<StepResult>> {
+    let Some(thread) = thread else { return Ok(Vec::new()) };
+    thread.join().map_err(|_| anyhow!("a background thread panicked"))?
+}
+
+/// Runs or skips a step, then prints and returns its outcome and duration.
+fn run_timed(step: &Step, unmet: Option<UnmetPrerequisite>) -> Result<StepResult> {
     let start = Instant::now();
     let cpu_time_before = child_cpu_time()?;
-    let outcome = run();
+    let outcome = match unmet {
+        None => run_step(step),
+        Some(prerequisite) => Outcome::Skipped(prerequisite),
+    };
     let seconds = start.elapsed().as_secs_f64();
     let cpu_seconds = child_cpu_time()?.saturating_sub(cpu_time_before).as_secs_f64();
-    let result = StepResult { name, seconds, cpu_seconds, outcome };
+    let result = StepResult { name: step.name, seconds, cpu_seconds, outcome };
     println!("    {}", result.format_row());
     Ok(result)
 }
@@ -161,6 +189,21 @@ mod tests {
         missing.retain(|step| !scheduled.contains(step));
         // The workflow runs the scenarios in shards.
         assert_eq!(missing, ["e2e-all"]);
+    }
+
+    #[test]
+    fn background_steps_finish_before_a_cluster_starts_and_their_failures_count() {
+        static MIXED_STEPS: [Step; 5] = [
+            steps::step("first", Suite::Test, "", &[], || bail!("on purpose")).in_background(),
+            steps::step("second", Suite::Test, "", &[], || Ok(())).in_background(),
+            steps::step("foreground", Suite::Test, "", &[], || Ok(())),
+            steps::step("cluster", Suite::Test, "", &[Prerequisite::Namespaces], || Ok(())),
+            steps::step("last", Suite::Test, "", &[], || Ok(())).in_background(),
+        ];
+        let summary = run_steps(MIXED_STEPS.iter().map(|step| (step, None)).collect()).unwrap();
+        let names: Vec<&str> = summary.steps.iter().map(|result| result.name).collect();
+        assert_eq!(names, ["foreground", "first", "second", "cluster", "last"]);
+        assert!(!summary.is_success(false));
     }
 
     #[test]

@@ -3,20 +3,32 @@
 use anyhow::Result;
 
 use crate::process::{self, cargo};
+use crate::support::build;
 
 /// Checks that every file is formatted.
 pub fn check_formatting() -> Result<()> {
     run_cargo("fmt --all --check")
 }
 
-/// Runs clippy on the workspace, and on the WebAssembly builds with their own targets and features.
+/// Runs clippy on the workspace.
 pub fn run_clippy() -> Result<()> {
-    run_cargo("clippy --workspace --all-targets -- -D warnings")?;
-    run_cargo(
-        "clippy --package rmq --package rmq-helm-wasm --target wasm32-wasip1 -F rmq/compressed-text -- -D warnings",
-    )?;
-    // This also covers the library without its default features.
-    run_cargo("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
+    run_cargo("clippy --workspace --all-targets -- -D warnings")
+}
+
+/// Runs clippy on the WebAssembly builds, with their own targets and features.
+pub fn run_clippy_for_wasm() -> Result<()> {
+    // Cargo locks its target directory, so sharing it would block the concurrent steps.
+    let target_dir = build::target().join("clippy-wasm");
+    for selection in [
+        "--package rmq --package rmq-helm-wasm --target wasm32-wasip1 -F rmq/compressed-text",
+        // This also covers the library without its default features.
+        "--package rmq-web --target wasm32-unknown-unknown --no-default-features",
+    ] {
+        let mut clippy = cargo();
+        clippy.arg("clippy").args(selection.split(' ')).arg("--target-dir").arg(&target_dir);
+        process::run_buffered(clippy.args(["--", "-D", "warnings"]))?;
+    }
+    Ok(())
 }
 
 /// Checks that the Rust documentation builds without broken links.
@@ -36,7 +48,9 @@ pub fn test_rmq_package() -> Result<()> {
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_other_packages() -> Result<()> {
-    run_cargo("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")
+    run_cargo("test --workspace --exclude rmq --exclude rmq-launcher --exclude sandbox --exclude glue --no-fail-fast")?;
+    // Tested alone, the launcher shares its build of wasmtime with the later steps.
+    run_cargo("test --package rmq-launcher --no-fail-fast")
 }
 
 fn run_cargo(args: &str) -> Result<()> {

@@ -28,6 +28,8 @@ pub struct Step {
     pub prerequisites: &'static [Prerequisite],
     /// Downloads and builds the step's tools while earlier steps run. `run` must also work if this has not run.
     pub prefetch: Option<fn() -> Result<()>>,
+    /// Later steps start without waiting for this one, unless they need namespaces, as test clusters do.
+    pub is_background: bool,
     pub run: fn() -> Result<()>,
 }
 
@@ -70,11 +72,21 @@ pub const STEPS: &[Step] = &[
         .with_prefetch(e2e::fetch_tools),
 
     step("features", Prove, "all packages share one build of the library", RUST, features::check),
-    step("clippy", Prove, "clippy reports no warnings on any target", RUST, rust::run_clippy),
+    step("clippy", Prove, "clippy reports no warnings in the workspace", RUST, rust::run_clippy),
     step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::check_docs),
     step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_other_packages),
     step("workflows", Prove, "the GitHub workflows pass actionlint", &[Go], workflows::check),
-    step("agent", Prove, "the Java agent passes its linters and tests, and the committed jar matches its source", &[RustToolchain, CCompiler, Jdk, Maven, ShellCheck], check_java_agent),
+    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
+    step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
+    step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
+    step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
+    step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
+    step("faults", Prove, "full disks, bind mounts and immutable files cause no data loss", &[RustToolchain, CCompiler, Namespaces], launcher::faults::check),
+    // Most of the following steps use only one core, so two long steps run beside them.
+    step("agent", Prove, "the Java agent passes its linters and tests, and the committed jar matches its source", &[RustToolchain, CCompiler, Jdk, Maven, ShellCheck], check_java_agent)
+        .in_background(),
+    step("clippy-wasm", Prove, "clippy reports no warnings in the WebAssembly builds", RUST, rust::run_clippy_for_wasm)
+        .in_background(),
     step("go-oracle", Prove, "the golden files match the Kubernetes and CoreDNS parsers", &[Go], || go_oracle::check_golden_files(GoldenMode::Check)),
     step("corefile-mutants", Prove, "10,000 mutated Corefiles are parsed and merged consistently with CoreDNS", &[Go], differential::corefile::run),
     step("mutants", ProveQuick, "mutated third-party manifests are parsed and edited consistently with Kubernetes", &[Go], differential::run),
@@ -82,13 +94,7 @@ pub const STEPS: &[Step] = &[
     step("key-tables", Prove, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(OutputMode::Check)),
     step("config-reader", Prove, "RocketMQ reads every rendered config file as written", &[RustToolchain, CCompiler, Jdk, Maven], config_reader::run),
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
-    step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
-    step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
-    step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
-    step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
-    step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
     step("launcher", Prove, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
-    step("faults", Prove, "full disks, bind mounts and immutable files cause no data loss", &[RustToolchain, CCompiler, Namespaces], launcher::faults::check),
     step("judges", Prove, "the reference tools build", &[Go], tools::build_go_tools)
         .with_prefetch(tools::build_go_tools),
     step("corefile-words", Prove, "the known Corefile plugins and options match CoreDNS", &[Go], tools::coredns::check),
@@ -114,7 +120,7 @@ pub const STEPS: &[Step] = &[
 
 /// Runs the Java agent's checks through `cargo xtask agent`, a separate program that builds without `rmq`.
 fn check_java_agent() -> Result<()> {
-    process::run(process::cargo().args(["xtask", "agent", "check"]))
+    process::run_buffered(process::cargo().args(["xtask", "agent", "check"]))
 }
 
 pub const fn step(
@@ -124,10 +130,15 @@ pub const fn step(
     prerequisites: &'static [Prerequisite],
     run: fn() -> Result<()>,
 ) -> Step {
-    Step { name, suite, description, prerequisites, prefetch: None, run }
+    Step { name, suite, description, prerequisites, prefetch: None, is_background: false, run }
 }
 
 impl Step {
+    pub const fn in_background(mut self) -> Self {
+        self.is_background = true;
+        self
+    }
+
     const fn with_prefetch(mut self, fetch: fn() -> Result<()>) -> Self {
         self.prefetch = Some(fetch);
         self

@@ -20,7 +20,7 @@ pub struct StepResult {
     pub name: &'static str,
     /// Wall-clock time.
     pub seconds: f64,
-    /// CPU time of child processes, including concurrent prefetching. Exceeds `seconds` if several cores are busy.
+    /// CPU time of child processes, including concurrent work. Exceeds `seconds` if several cores are busy.
     pub cpu_seconds: f64,
     pub outcome: Outcome,
 }
@@ -41,7 +41,7 @@ impl StepResult {
 /// The results of all steps of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
-    /// The steps in the order in which they ran.
+    /// The steps in the order in which they were awaited.
     pub steps: Vec<StepResult>,
 }
 

@@ -42,6 +42,18 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
+/// Like [`run`], but prints the output at the end, so that it does not mix with that of concurrent commands.
+pub fn run_buffered(command: &mut Command) -> Result<()> {
+    let name = program_name(command);
+    let output = command.output().with_context(|| format!("cannot start {name}"))?;
+    std::io::stdout().write_all(&output.stdout)?;
+    std::io::stderr().write_all(&output.stderr)?;
+    if !output.status.success() {
+        bail!("{name} failed: {}", output.status);
+    }
+    Ok(())
+}
+
 /// Runs a command and returns its stdout. If it fails, the error contains its stderr.
 pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     let name = program_name(command);

@@ -25,7 +25,8 @@ const SEED: u64 = 20_261_122;
 
 /// Compares the modules for WASI and for browsers with the native program.
 pub fn check_wasm_builds() -> Result<()> {
-    compare_with_native(Profile::Dev, &[Frontend::Wasi, Frontend::Web])
+    // The WASI module comes last, because its prefetch may still be compiling.
+    compare_with_native(Profile::Dev, &[Frontend::Web, Frontend::Wasi])
 }
 
 /// Compares the launcher with the native program.
