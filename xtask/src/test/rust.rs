@@ -48,9 +48,12 @@ pub fn test_rmq_package() -> Result<()> {
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_other_packages() -> Result<()> {
-    run_cargo("test --workspace --exclude rmq --exclude rmq-launcher --exclude sandbox --exclude glue --no-fail-fast")?;
+    let workspace = run_cargo(
+        "test --workspace --exclude rmq --exclude rmq-launcher --exclude sandbox --exclude glue --no-fail-fast",
+    );
     // Tested alone, the launcher shares its build of wasmtime with the later steps.
-    run_cargo("test --package rmq-launcher --no-fail-fast")
+    let launcher = run_cargo("test --package rmq-launcher --no-fail-fast");
+    workspace.and(launcher)
 }
 
 fn run_cargo(args: &str) -> Result<()> {
