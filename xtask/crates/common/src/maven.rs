@@ -19,7 +19,7 @@ pub fn fetch_dependencies(tool: &str, title: &str, pom: &str) -> Result<PathBuf>
         let mut maven = maven();
         maven.arg("-f").arg(&pom_path).arg(COPY_DEPENDENCIES_GOAL).arg("-DincludeScope=runtime");
         maven.arg(format!("-DoutputDirectory={}", dir.join("lib").display()));
-        process::timed_step(title, || process::output(&mut maven).map(drop))
+        process::timed_step(title, || run_locked(&mut maven))
     })?;
     Ok(dir.join("lib"))
 }
@@ -28,12 +28,12 @@ pub fn fetch_dependencies(tool: &str, title: &str, pom: &str) -> Result<PathBuf>
 pub fn fetch(artifact: &str) -> Result<()> {
     let mut maven = maven();
     maven.args([GET_ARTIFACT_GOAL, "-Dtransitive=false"]).arg(format!("-Dartifact={artifact}"));
-    process::timed_step(artifact, || process::output(&mut maven).map(drop))
+    process::timed_step(artifact, || run_locked(&mut maven))
 }
 
 /// Runs `mvn compile` for the `pom.xml` in a directory.
 pub fn compile(dir: &Path) -> Result<()> {
-    process::output(maven().arg("-f").arg(dir.join("pom.xml")).arg("compile")).map(drop)
+    run_locked(maven().arg("-f").arg(dir.join("pom.xml")).arg("compile"))
 }
 
 /// Returns an `mvn` command that is non-interactive and prints only errors.
@@ -41,4 +41,10 @@ fn maven() -> Command {
     let mut maven = Command::new("mvn");
     maven.args(["-B", "-ntp", "-q"]);
     maven
+}
+
+/// Runs one Maven process at a time. Maven 3.8 does not lock its local repository, and test steps run concurrently.
+fn run_locked(maven: &mut Command) -> Result<()> {
+    let _lock = cache::lock_exclusive(&cache::root()?.join(".maven.lock"), "a Maven project")?;
+    process::output(maven).map(drop)
 }
