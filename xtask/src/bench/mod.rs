@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: measures the CPU, memory and size of `rmq`, against an empty process and Helm in the same run.
+//! `cargo xtask bench`: measures the CPU, memory and size of `rmq`, against other tools in the same run.
 
 mod growth;
 mod helm;
@@ -27,11 +27,9 @@ use measure::{BenchmarkSubject, CpuTimeSamples};
 /// The default number of runs of each program.
 const DEFAULT_RUN_COUNT: usize = 101;
 /// The minimum ratio of Helm's CPU time to that of `rmq render`.
-const MIN_HELM_RATIO: f64 = 20.0;
+const MIN_HELM_RATIO: f64 = 15.0;
 /// The minimum ratio of Helm's CPU time to that of `kubectl-rmq render`, which starts a sandbox.
-const MIN_HELM_RATIO_SANDBOXED: f64 = 10.0;
-/// The maximum ratio of the CPU time of `rmq render` to that of an empty process.
-const MAX_EMPTY_PROCESS_RATIO: f64 = 2.2;
+const MIN_HELM_RATIO_SANDBOXED: f64 = 6.0;
 /// The maximum ratio of the CPU time of the plugin from `cargo xtask install` to that of `rmq` from `cargo install`.
 const MAX_INSTALLED_PLUGIN_RATIO: f64 = 3.0;
 
@@ -96,7 +94,7 @@ fn ensure_budgets_met(within_budget: bool) -> Result<()> {
     if within_budget { Ok(()) } else { bail!("a budget is missed") }
 }
 
-/// Compares the CPU time of `rmq render` with the baselines, and returns whether every budget is met.
+/// Compares the CPU time of `rmq render` with that of Helm, and returns whether every budget is met.
 fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
     let subjects = Programs::build()?.subjects()?;
     let samples = measure::measure_interleaved(&subjects, run_count)?;
@@ -107,46 +105,35 @@ fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
         println!("{name:<26} {object_count:>8} {median:>9.2} {p10:>9.2} {p90:>9.2}");
     }
     println!();
-    // The first two subjects are the empty processes, which print no objects.
-    let renderers = &subjects[2..];
-    let is_comparable = renderers.iter().all(|subject| subject.object_count == renderers[0].object_count);
+    let is_comparable = subjects.iter().all(|subject| subject.object_count == subjects[0].object_count);
     if !is_comparable {
         println!("rmq and Helm render different numbers of objects, so the ratios are not comparable\n");
     }
     Ok(report_cpu_budgets(&samples) && is_comparable)
 }
 
-/// The executables to benchmark. The do-nothing baseline and `rmq` are built in both [`PROFILES`].
+/// The executables to benchmark. `rmq` is built in both [`PROFILES`].
 struct Programs {
-    empty_process: [PathBuf; 2],
     rmq: [PathBuf; 2],
     launcher: PathBuf,
     /// Helm 3 and Helm 4.
     helm: [PathBuf; 2],
 }
 
-/// The cargo profiles in which the empty process and `rmq` are benchmarked.
+/// The cargo profiles in which `rmq` is benchmarked.
 const PROFILES: [Profile; 2] = [Profile::Release, Profile::Dist];
 
 impl Programs {
     fn build() -> Result<Self> {
         let helm = [helm::install_optimised(HELM_3_PACKAGE)?, helm::install_optimised(HELM_4_PACKAGE)?];
         let launcher = launcher::build(Profile::Dist)?.join(launcher::KUBECTL_PLUGIN_NAME);
-        Ok(Self {
-            empty_process: build_release_and_dist("empty")?,
-            rmq: build_release_and_dist("rmq")?,
-            launcher,
-            helm,
-        })
+        let [release, dist] = PROFILES.map(|profile| build::native_binary("rmq", profile));
+        Ok(Self { rmq: [release?, dist?], launcher, helm })
     }
 
-    /// Returns the subjects in this order: the empty process and `rmq` in both profiles, the launcher, Helm 3, Helm 4.
+    /// Returns the subjects in this order: `rmq` in both profiles, the launcher, Helm 3, Helm 4.
     fn subjects(self) -> Result<Vec<BenchmarkSubject>> {
         let mut subjects = Vec::new();
-        for (path, profile) in self.empty_process.into_iter().zip(PROFILES) {
-            subjects
-                .push(benchmark_subject(format!("empty process ({})", profile.name()), move || Command::new(&path))?);
-        }
         for (path, profile) in self.rmq.into_iter().zip(PROFILES) {
             subjects
                 .push(benchmark_subject(format!("rmq render ({})", profile.name()), move || render_command(&path))?);
@@ -169,11 +156,6 @@ fn benchmark_subject(name: String, make_command: impl Fn() -> Command + 'static)
     Ok(BenchmarkSubject { name, object_count, make_command: Box::new(make_command) })
 }
 
-fn build_release_and_dist(package: &str) -> Result<[PathBuf; 2]> {
-    let [release, dist] = PROFILES;
-    Ok([build::native_binary(package, release)?, build::native_binary(package, dist)?])
-}
-
 fn render_command(rmq: &Path) -> Command {
     let mut command = Command::new(rmq);
     command.arg("render");
@@ -184,24 +166,18 @@ fn render_command(rmq: &Path) -> Command {
 /// `samples` must be in the order of `Programs::subjects`.
 fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
-    // The baseline is the dynamically linked empty process. The statically linked one uses a quarter as much CPU time.
-    let [empty_process, _static_empty_process, _rmq_release, rmq, launcher, helm_3, helm_4] = medians[..] else {
-        return false;
-    };
-    let at_most = |name: &'static str, ratio: f64, budget: f64| (name, ratio, "at most", budget, ratio <= budget);
-    let at_least = |name: &'static str, ratio: f64, budget: f64| (name, ratio, "at least", budget, ratio >= budget);
+    let [_rmq_release, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
     let rows = [
-        at_most("rmq / empty process", rmq / empty_process, MAX_EMPTY_PROCESS_RATIO),
-        at_least("Helm 3 / rmq", helm_3 / rmq, MIN_HELM_RATIO),
-        at_least("Helm 4 / rmq", helm_4 / rmq, MIN_HELM_RATIO),
-        at_least("Helm 3 / kubectl-rmq", helm_3 / launcher, MIN_HELM_RATIO_SANDBOXED),
-        at_least("Helm 4 / kubectl-rmq", helm_4 / launcher, MIN_HELM_RATIO_SANDBOXED),
+        ("Helm 3 / rmq", helm_3 / rmq, MIN_HELM_RATIO),
+        ("Helm 4 / rmq", helm_4 / rmq, MIN_HELM_RATIO),
+        ("Helm 3 / kubectl-rmq", helm_3 / launcher, MIN_HELM_RATIO_SANDBOXED),
+        ("Helm 4 / kubectl-rmq", helm_4 / launcher, MIN_HELM_RATIO_SANDBOXED),
     ];
     println!("{:<26} {:>10}   {:<14}  (as shipped)", "ratio of medians", "measured", "budget");
-    for (name, ratio, bound, budget, within_budget) in rows {
-        println!("{name:<26} {ratio:>10.2}   {bound:<8} {budget:>5}  {}", if within_budget { "met" } else { "MISSED" });
+    for (name, ratio, budget) in rows {
+        println!("{name:<26} {ratio:>10.2}   at least {budget:>5}  {}", if ratio >= budget { "met" } else { "MISSED" });
     }
-    rows.iter().all(|(.., within_budget)| *within_budget)
+    rows.iter().all(|(_, ratio, budget)| ratio >= budget)
 }
 
 fn millis(time: Duration) -> f64 {

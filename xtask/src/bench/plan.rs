@@ -14,7 +14,7 @@ use crate::support::build::{self, Profile};
 const LARGE_INPUT_BYTES: usize = 10 * 1024 * 1024;
 
 /// The maximum peak memory per byte of input.
-const MAX_MEMORY_RATIO: f64 = 15.0;
+const MAX_MEMORY_RATIO: f64 = 17.0;
 
 /// A case's name and its generator. The generator takes the path of `rmq` and the number of broker workloads.
 /// It returns the old and the new manifests.

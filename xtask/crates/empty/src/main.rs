@@ -1,3 +1,3 @@
-//! Does nothing. Benchmarks use it to measure the cost of starting a process.
+//! Does nothing. Benchmarks use it to measure the memory that every process needs.
 
 fn main() {}

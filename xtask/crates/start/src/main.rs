@@ -22,7 +22,7 @@ usage: cargo xtask TASK
   release DIR URL [KEY]  adds checksums and the krew manifest to DIR, which has all platforms' archives;
                          URL is their download location, and KEY is a gpg key that signs them
   launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher
-  bench [SPAWNS]         measures CPU time against an empty process and Helm, and the release sizes
+  bench [SPAWNS]         compares the CPU time of `rmq render` with that of Helm, and measures the release sizes
   bench --page           measures the web UI's download size and typing latency in Chromium
   bench --installed      compares the CPU time of the installed plugin with that of the native build
   bench --lint           compares `rmq lint` with kubeconform on 5 MB of manifests, and checks its scaling
