@@ -27,10 +27,63 @@ fn main_container(values: &str, component: &str) -> Value {
 
 /// Renders a standalone broker with `config` as its `broker.config`. Returns every value of `key` in its config file.
 fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
-    let values = format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}");
-    let config_maps = render_objects(&values, "ConfigMap");
+    rendered_setting(&format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}"), key)
+}
+
+/// Returns every value of `key` in the config file of the first broker.
+fn rendered_setting(values: &str, key: &str) -> Vec<String> {
+    let config_maps = render_objects(values, "ConfigMap");
     let file = config_maps.iter().find_map(|map| map["data"]["rocketmq-broker-0.conf"].as_str()).unwrap();
     file.lines().filter_map(|line| line.strip_prefix(key)?.strip_prefix('=')).map(str::to_owned).collect()
+}
+
+#[test]
+fn broker_pools_get_their_largest_default_unless_the_user_sizes_them() {
+    for (version, broker, expected) in [
+        ("5.5.0", "", "4 4 32"),
+        ("4.9.7", "", "4 4 32"),
+        ("5.5.0", "resources: {requests: {cpu: 1}, limits: {cpu: 1}}", "4 4 32"),
+        ("5.5.0", "config: {sendMessageThreadPoolNums: 1}", "1 4 32"),
+        ("5.5.0", "config: {maxMessageSize: 50331648}", "4 4 32"),
+        ("5.5.0", "config: {maxMessageSize: 50331649}", " 4 32"),
+        ("5.5.0", "jvm: {direct: 63Mi}", " 4 32"),
+        ("5.5.0", "jvm: {options: ['-XX:ActiveProcessorCount=2']}", "  "),
+        ("5.5.0", "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: '-Da=b -XX:ActiveProcessorCount=2'}]", "  "),
+        // Only RocketMQ's start scripts read this variable, and `rmq` does not use them.
+        ("5.5.0", "extraEnv: [{name: JAVA_OPT_EXT, value: '-XX:ActiveProcessorCount=2'}]", "4 4 32"),
+    ] {
+        let values = format!("{{mode: standalone, version: {version}, broker: {{{broker}}}}}");
+        let sizes = ["sendMessage", "putMessageFuture", "heartbeat"]
+            .map(|pool| rendered_setting(&values, &format!("{pool}ThreadPoolNums")).join(","));
+        assert_eq!(sizes.join(" "), expected, "{values}");
+    }
+}
+
+#[test]
+fn a_proxy_gets_four_processors_only_if_it_cannot_have_more() {
+    let secret = "valueFrom: {secretKeyRef: {name: jvm, key: options}}";
+    for (image, proxy, expected) in [
+        ("", "", "4"),
+        ("registry: mirror.example", "", "4"),
+        ("repository: example/rocketmq", "", ""),
+        ("", "resources: {requests: {cpu: null}}", "4"),
+        ("", "resources: {requests: {cpu: 990m}}", ""),
+        ("", "resources: {requests: {cpu: 1}}", ""),
+        ("", "resources: {requests: {cpu: 2}}", "4"),
+        ("", "resources: {requests: {cpu: 3}}", ""),
+        ("", "resources: {limits: {cpu: 8}}", ""),
+        ("", "jvm: {options: ['-XX:ActiveProcessorCount=2']}", "2"),
+        ("", "jvm: {options: ['-XX:-UseContainerSupport']}", ""),
+        ("", "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: '-Da=b'}]", "4"),
+        ("", "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: '-XX:ActiveProcessorCount=8'}]", ""),
+        ("", &format!("extraEnv: [{{name: JAVA_TOOL_OPTIONS, {secret}}}]"), ""),
+    ] {
+        let values = format!("{{image: {{{image}}}, proxy: {{enabled: true, {proxy}}}}}");
+        let container = main_container(&values, "proxy");
+        let arguments = container["args"].as_array().unwrap().iter().filter_map(Value::as_str);
+        let counts: Vec<&str> = arguments.filter_map(|text| text.strip_prefix("-XX:ActiveProcessorCount=")).collect();
+        assert_eq!(counts.join(","), expected, "{values}");
+    }
 }
 
 #[test]

@@ -125,6 +125,8 @@ fn a_setting_is_harmless_only_for_checked_values() {
     for (broker, expected) in [
         ("jvm: {options: ['-XX:MaxGCPauseMillis=200']}", "restart"),
         ("jvm: {options: ['-XX:MaxGCPauseMillis=200ms']}", "unknown"),
+        ("jvm: {options: ['-XX:ActiveProcessorCount=4']}", "restart"),
+        ("jvm: {options: ['-XX:ActiveProcessorCount=64']}", "unknown"),
         ("config: {sendMessageThreadPoolNums: 64}", "restart"),
         ("config: {maxMessageSize: 8388608}", "restart"),
         ("config: {maxMessageSize: 8388608, sendMessageThreadPoolNums: 64}", "unknown"),

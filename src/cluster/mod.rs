@@ -24,6 +24,7 @@ mod resolve;
 pub(crate) mod retention;
 mod role;
 pub(crate) mod scripts;
+pub(crate) mod threads;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -45,6 +46,7 @@ use crate::values::{
     Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Coordinator, Dashboard, DnsStrategy, Mode, OnConfigChange,
     Persistence, PodMonitor, ServiceType, StringMap, Tls, Topic, Workload,
 };
+use crate::yaml::Node;
 
 #[cfg(not(test))]
 #[doc(hidden)]
@@ -187,6 +189,22 @@ pub struct Process {
     pub memory: Memory,
     /// The user's Pod settings, such as affinity and sidecars.
     pub workload: Workload,
+}
+
+impl Process {
+    /// Returns the user's JVM options in the order in which the JVM applies them: each item of `jvm.options`, and the
+    /// text of each variable that the JVM reads. `None` is a variable that has a `valueFrom`.
+    pub(crate) fn user_jvm_options(&self) -> impl Iterator<Item = Option<&str>> {
+        let variable = |name| self.user_variable(name).map(|variable| variable.get("value").and_then(Node::as_str));
+        let options = self.memory.jvm.iter().flat_map(|jvm| &jvm.options).map(|option| Some(option.as_str()));
+        let before = ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"].into_iter().filter_map(variable);
+        before.chain(options).chain(variable("_JAVA_OPTIONS"))
+    }
+
+    /// Returns the last item of `extraEnv` with this name.
+    pub(crate) fn user_variable(&self, name: &str) -> Option<&Node> {
+        self.workload.extra_env.iter().rfind(|variable| variable.get("name").and_then(Node::as_str) == Some(name))
+    }
 }
 
 /// The resources of a container and the settings of its JVM.

@@ -98,6 +98,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .into_iter()
         .flatten()
         .copied()
+        .chain(cluster.broker_pool_sizes())
         .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));

@@ -15,11 +15,11 @@ pub(super) const POD_CONFIG_FILE: &str = "$(POD_NAME).conf";
 /// The JVM's `user.home`, under which RocketMQ writes its logs and little else.
 const USER_HOME: &str = "/home/rocketmq";
 
-/// Returns the arguments after `java`, up to and including the main class. `extra_option` precedes the user's options.
+/// Returns the arguments after `java`, up to and including the main class. `extra_options` precede the user's options.
 pub(super) fn arguments(
     cluster: &Cluster,
     process: &Process,
-    extra_option: Option<String>,
+    extra_options: impl IntoIterator<Item = String>,
     main_class: &str,
 ) -> Vec<String> {
     let jvm = process.memory.jvm.as_ref();
@@ -40,7 +40,7 @@ pub(super) fn arguments(
     arguments.push(format!("-Duser.timezone={}", cluster.timezone));
     arguments.extend(tls::server_jvm_options(cluster));
     arguments.push(logback::system_property(cluster, process.role));
-    arguments.extend(extra_option);
+    arguments.extend(extra_options);
     arguments.extend(options.iter().cloned());
     arguments.extend(agent::jvm_option(cluster, process.role));
     arguments.extend(["-cp".to_owned(), class_path(cluster), main_class.to_owned()]);

@@ -11,6 +11,7 @@ use crate::analysis::plan::{Effect, Severity, retention, security};
 use crate::cluster::Role;
 use crate::cluster::access_control::PROVIDER_KEY;
 use crate::cluster::retention::BATCH_KEY;
+use crate::cluster::threads::BROKER_POOL_SIZES;
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::TimerConfig;
 use crate::values::Mode;
@@ -434,6 +435,9 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
             Verdict::Harmless("it only affects metrics")
         }
         _ if key.starts_with("enable") && key.ends_with("Metrics") => Verdict::Harmless("it only affects metrics"),
+        _ if setting.new_value().is_none() && BROKER_POOL_SIZES.iter().any(|(pool, _)| *pool == key) => {
+            Verdict::Harmless("it only affects performance")
+        }
         _ if key.ends_with("ThreadPoolNums") || key == "serverWorkerThreads" => {
             harmless_if(setting.new_value().is_some_and(is_pool_size), "the thread pool size is in the safe range")
         }

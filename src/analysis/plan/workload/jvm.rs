@@ -10,6 +10,7 @@ use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::option_name;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
+use crate::cluster::threads::PROCESSOR_COUNT_OPTION;
 use crate::diagnostic::msg;
 use crate::rocketmq::jvm;
 
@@ -62,6 +63,8 @@ pub(super) fn assess_option(
         "-XX:InitiatingHeapOccupancyPercent" => assess_number(new_value, 20..=70),
         "-XX:G1ReservePercent" => assess_number(new_value, 5..=30),
         "-XX:ParallelGCThreads" => assess_number(new_value, 1..=32),
+        // RocketMQ sizes thread pools by this count, and each thread that stores messages needs direct memory.
+        PROCESSOR_COUNT_OPTION => assess_number(new_value, 4..=8),
         "-Dfile.encoding" => harmless_if(new_value == Some("=UTF-8"), "RocketMQ's own files are UTF-8"),
         "-Dtls.server.mode" | "-Dtls.enable" => assess_tls_change(context.pair),
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
