@@ -87,6 +87,33 @@ fn a_proxy_gets_four_processors_only_if_it_cannot_have_more() {
 }
 
 #[test]
+fn binary_headers_get_a_warning_only_if_replicas_must_authenticate() {
+    let acl = "acl: {enabled: true, adminSecret: admin}";
+    let option = "jvm: {options: [-Drocketmq.serialize.type=ROCKETMQ]}";
+    let variable = "extraEnv: [{name: ROCKETMQ_SERIALIZE_TYPE, value: ROCKETMQ}]";
+    let tool_options = "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: -Drocketmq.serialize.type=ROCKETMQ}]";
+    for (values, expected) in [
+        (format!("{{{acl}, broker: {{{option}}}}}"), true),
+        (format!("{{{acl}, broker: {{{variable}}}}}"), true),
+        (format!("{{{acl}, broker: {{{tool_options}}}}}"), true),
+        (format!("{{{acl}, mode: replicated, broker: {{{option}}}}}"), true),
+        (format!("{{{acl}, broker: {{{variable}, jvm: {{options: [-Drocketmq.serialize.type=JSON]}}}}}}"), false),
+        (format!("{{{acl}, mode: standalone, broker: {{{option}}}}}"), false),
+        (format!("{{{acl}, version: 5.3.1, broker: {{{option}}}}}"), false),
+        (format!("{{acl: {{enabled: true, adminSecret: admin, enforce: false}}, broker: {{{option}}}}}"), false),
+        (format!("{{broker: {{{option}}}}}"), false),
+    ] {
+        let mut sources = rmq::Sources::new();
+        let manifests: String = render_valid(&values).objects.iter().flat_map(|item| ["---\n", &item.text]).collect();
+        let files = [sources.add("manifests.yaml", manifests)];
+        for findings in [render(&values).diagnostics, rmq::pipeline::lint(&sources, &files).findings] {
+            // RMQ408 is `accounts-unfit`.
+            assert_eq!(findings.iter().any(|finding| finding.code.number == 408), expected, "{values}");
+        }
+    }
+}
+
+#[test]
 fn timer_retry_is_enabled_in_versions_that_support_it() {
     for (version, config, expected) in [
         ("5.5.0", "", &["true"][..]),

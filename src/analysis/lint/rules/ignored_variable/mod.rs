@@ -26,9 +26,9 @@ const JVM_KEYWORDS: [&str; 6] = ["HEAP", "JAVA_OPT", "JAVA_MEM", "JVM", "XMX", "
 /// Substrings of a variable name that suggest that the variable is meant to configure RocketMQ.
 const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMESERVER", "ROCKETMQ", "DLEDGER"];
 
-/// The environment variables that the JVM or the start scripts of official images read.
+/// The environment variables that the JVM, RocketMQ or the start scripts of official images read.
 const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS \
-     JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
+     JAVA_TOOL_OPTIONS _JAVA_OPTIONS ROCKETMQ_SERIALIZE_TYPE";
 
 /// Reports a variable that looks like a JVM or RocketMQ setting, but that neither the image nor any script reads.
 fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {

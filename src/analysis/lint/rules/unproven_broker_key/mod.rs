@@ -2,6 +2,7 @@
 //!
 //! Sources:
 //! - RocketMQ 5.5.0, `store/.../CommitLog.java`, `needHandleHA`.
+//! - RocketMQ 5.5.0, `store/.../TimerMessageRocksDBStore.java`, `putMsgWithRetry`.
 //! - apache/rocketmq#8066, #9957 and #10195.
 
 use super::{ModelCheck, Rule};
@@ -22,7 +23,10 @@ struct RiskySetting {
     severity: Severity,
     message: &'static str,
     note: &'static str,
+    help: &'static str,
 }
+
+const REMOVE_OR_TEST_HELP: &str = "remove the key, or test a failover with it first";
 
 /// The broker settings that weaken replication or are untested with it. In `message`, `{}: {}` is the key and its
 /// value.
@@ -33,6 +37,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Error,
         message: "`{}: {}` prevents brokers from being elected master",
         note: "a learner replicates messages, but never joins the SyncStateSet",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "duplicationEnable",
@@ -40,6 +45,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Error,
         message: "`{}: {}` acknowledges messages before they are replicated",
         note: "the master does not wait for replicas, so unreplicated messages are lost if it fails",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "syncFromLastFile",
@@ -47,6 +53,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Error,
         message: "`{}: {}` makes new replicas skip older messages",
         note: "a new replica copies only the last commit log file, so older messages are lost if it becomes master",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "messageStorePlugIn",
@@ -54,6 +61,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Warning,
         message: "`{}: {}` is untested with replication",
         note: "slaves also write to tiered storage, as if they were the master (apache/rocketmq issue 8066)",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "popConsumerKVServiceEnable",
@@ -62,6 +70,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         message: "`{}: {}` stores the state of in-flight messages on one broker only",
         note: "this state is not replicated, so a failover duplicates or delays these messages (apache/rocketmq issue \
              9957)",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "rocksdbCQDoubleWriteEnable",
@@ -69,6 +78,7 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Warning,
         message: "`{}: {}` is untested with replication",
         note: "failover is untested with RocksDB consume queues",
+        help: REMOVE_OR_TEST_HELP,
     },
     RiskySetting {
         key: "storeType",
@@ -76,6 +86,15 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         severity: Severity::Warning,
         message: "`{}: {}` is untested with replication",
         note: "failover is untested with RocksDB consume queues",
+        help: REMOVE_OR_TEST_HELP,
+    },
+    RiskySetting {
+        key: "timerRocksDBEnable",
+        matches_value: is_on,
+        severity: Severity::Warning,
+        message: "`{}: {}` loses timer messages that become due during a failover",
+        note: "a replica cannot write a due message, so it discards the message and does not deliver it as master",
+        help: "remove the key; on a running cluster, first wait until no timer message is pending",
     },
 ];
 
@@ -92,7 +111,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let args = [risk.key, entry.value.as_str()].map(|text| MessageArg::Text(text.to_owned()));
         let message = Message::new(risk.message, args.into());
         let finding = entry.key.finding(risk.severity, CODE, message).note(risk.note);
-        diagnostics.push(finding.help("remove the key, or test a failover with it first"));
+        diagnostics.push(finding.help(risk.help));
     }
 }
 

@@ -1,0 +1,3 @@
+broker:
+  config:
+    timerRocksDBEnable: true  # RMQ406

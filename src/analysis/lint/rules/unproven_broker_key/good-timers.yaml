@@ -1,0 +1,4 @@
+mode: standalone
+broker:
+  config:
+    timerRocksDBEnable: true
