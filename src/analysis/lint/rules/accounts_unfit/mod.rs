@@ -38,7 +38,9 @@ const BINARY_HEADERS_MESSAGE: &str =
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     check_version(cluster, diagnostics);
-    diagnostics.extend(check_values_headers(cluster));
+    if let Some(finding) = check_values_headers(cluster) {
+        diagnostics.push(finding);
+    }
 }
 
 fn check_values_headers(cluster: &Cluster) -> Option<Diagnostic> {

@@ -1,4 +1,0 @@
-mode: standalone
-broker:
-  config:
-    timerRocksDBEnable: true
