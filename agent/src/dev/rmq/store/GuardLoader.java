@@ -18,13 +18,8 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
     @Override
     public void setBrokerController(BrokerController broker) {
         super.setBrokerController(broker);
-        try {
-            if (broker.getBrokerConfig().isEnableControllerMode()) {
-                ReplicationGuard.install(broker);
-                System.out.println("rmq-agent: the replication guard is active");
-            }
-        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
-            System.out.println("rmq-agent: cannot install the replication guard: " + e);
+        if (broker.getBrokerConfig().isEnableControllerMode()) {
+            report(broker, installGuard(broker));
         }
         try {
             if (Boolean.getBoolean(Relay.PROPERTY)) {
@@ -33,6 +28,26 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
             }
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             System.out.println("rmq-agent: starting without forwarding: " + e);
+        }
+    }
+
+    private static boolean installGuard(BrokerController broker) {
+        try {
+            ReplicationGuard.install(broker);
+            System.out.println("rmq-agent: the replication guard is active");
+            return true;
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            System.out.println("rmq-agent: cannot install the replication guard: " + e);
+            return false;
+        }
+    }
+
+    private static void report(BrokerController broker, boolean isInstalled) {
+        try {
+            GuardStatus.onLoaded(broker.getConfiguration(), isInstalled);
+            GuardStatus.export(broker.getBrokerMetricsManager().getBrokerMeter());
+        } catch (LinkageError | RuntimeException e) {
+            System.out.println("rmq-agent: cannot report the state of the replication guard: " + e);
         }
     }
 }

@@ -49,8 +49,9 @@ final class PromptHaClient extends AutoSwitchHAClient {
                             service,
                             new PromptHaClient(
                                     service, (EpochFileCache) epochs, brokerId, metadata));
-        } catch (ReflectiveOperationException | IOException | LinkageError e) {
+        } catch (ReflectiveOperationException | IOException | LinkageError | RuntimeException e) {
             System.out.println("rmq-agent: " + MetadataGate.UNPROTECTED + e);
+            GuardStatus.onMetadataGateFailed();
         }
     }
 
