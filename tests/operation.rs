@@ -114,6 +114,21 @@ fn binary_headers_get_a_warning_only_if_replicas_must_authenticate() {
 }
 
 #[test]
+fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
+    for (values, expected) in [
+        ("mode: controller", true),
+        ("broker: {coordinator: {enabled: false}}", true),
+        ("agent: {enabled: false}", false),
+        ("mode: replicated", false),
+    ] {
+        let values = format!("{{{values}, metrics: {{podMonitor: {{enabled: true}}, alerts: {{enabled: true}}}}}}");
+        assert_eq!(rendered_setting(&values, "rmqReplicationGuard") == ["expected"], expected, "{values}");
+        let rules = render_objects(&values, "PrometheusRule")[0].to_string();
+        assert_eq!(rules.contains("RocketMQGuardMissing"), expected, "{values}");
+    }
+}
+
+#[test]
 fn timer_retry_is_enabled_in_versions_that_support_it() {
     for (version, config, expected) in [
         ("5.5.0", "", &["true"][..]),

@@ -10,6 +10,10 @@ pub(crate) const JVM_OVERHEAD_MIB: u64 = 48;
 /// The smallest heap that `rmq` gives the agent.
 pub(crate) const MIN_HEAP_MIB: u64 = 16;
 
+/// The broker.conf line that declares the replication guard. RocketMQ does not use the key, but returns it with its
+/// config. The agent replaces the value, so `rmq status` can tell a guard that never loaded from an unwanted one.
+pub(crate) const GUARD_MARKER: (&str, &str) = ("rmqReplicationGuard", "expected");
+
 impl Cluster {
     /// Returns the `agent` section of the values. It is `None` only for a cluster that was not resolved from values.
     pub(crate) fn agent(&self) -> Option<&Fact<Agent>> {
@@ -53,6 +57,11 @@ impl Cluster {
     /// Returns true if brokers load the `rmq` Java agent (`-javaagent`). RocketMQ 4 reports no replication status to it.
     pub(crate) fn has_broker_agent(&self) -> bool {
         self.has_agent() && self.has_master_and_replicas() && self.version.is_v5()
+    }
+
+    /// Returns true if the brokers' agent installs the replication guard.
+    pub(crate) fn expects_replication_guard(&self) -> bool {
+        self.has_broker_agent() && *self.mode == Mode::Controller
     }
 
     /// Returns true for the modes that use RocketMQ's own replication instead of Raft.

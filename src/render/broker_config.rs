@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
+use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::config::MIXED_TOPICS_KEY;
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::retention::{BATCH_KEY, Retention};
@@ -99,6 +100,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .flatten()
         .copied()
         .chain(cluster.broker_pool_sizes())
+        .chain(cluster.expects_replication_guard().then_some(GUARD_MARKER))
         .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));

@@ -13,9 +13,9 @@ const ASSESSED: &str = "\
     isMaster kind lag lastConsumed laterStats leader mappedFileSizeCommitLog master messageModel minInSyncReplicas \
     name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills outOfSync overdue \
     pageCacheLockTimeMills peers produced proxies putMessageFailedTimes queue queues replicas request responded \
-    retried revision rmqSnapshot sendThreadPoolQueueCapacity sendThreadPoolQueueHeadWaitTimeMills \
-    sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum timerReadBehind topic totalReplicas \
-    waitTimeMillsInSendQueue";
+    retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqSnapshot sendThreadPoolQueueCapacity \
+    sendThreadPoolQueueHeadWaitTimeMills sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum \
+    timerReadBehind topic totalReplicas waitTimeMillsInSendQueue";
 
 /// Each field with the reason why no check reads it.
 const INFORMATIONAL: [(&str, &str); 11] = [

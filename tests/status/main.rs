@@ -8,6 +8,7 @@ mod brokers;
 mod cli;
 mod consumers;
 mod fields;
+mod guard;
 mod input;
 mod outcomes;
 mod recorded;

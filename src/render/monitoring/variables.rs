@@ -12,6 +12,8 @@ use crate::values::PersistenceType;
 use crate::values::schema::format;
 
 const MASTER_COUNTER: &str = "rocketmq_pop_buffer_scan_time_consume_milliseconds_count";
+/// The gauge that the agent's `GuardStatus` adds to a broker's metrics.
+const GUARD_GAUGE: &str = "rmq_replication_guard_complete";
 /// The disk alert fires this many percentage points below the usage at which a broker rejects messages.
 const ALERT_MARGIN_PERCENT: u32 = 5;
 /// A disk counts as filling up from this many percentage points below the usage at which deletion starts.
@@ -90,6 +92,9 @@ impl Variables {
         }
         if replicas > 2 {
             self.set("allReplicas", &replicas);
+        }
+        if cluster.expects_replication_guard() {
+            self.set("guardGauge", &GUARD_GAUGE);
         }
         if let Some(proxies) = &cluster.proxies {
             self.set("proxies", &*proxies.replicas);

@@ -188,8 +188,7 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
 fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     let offset_dir_option = "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned();
     let options = [offset_dir_option].into_iter().chain(cluster.proxy_processor_option());
-    let jvm_args =
-        java::arguments(cluster, &proxies.process, options, "org.apache.rocketmq.proxy.ProxyStartup");
+    let jvm_args = java::arguments(cluster, &proxies.process, options, "org.apache.rocketmq.proxy.ProxyStartup");
     let readiness = if cluster.has_agent() {
         ProbeHandler::Command(agent::probe_command(cluster, Role::Proxy, "ready"))
     } else {

@@ -416,13 +416,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -453,13 +457,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -490,13 +498,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -619,7 +631,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "5c09a9dbf9242d91af01d1554c508bce"
+        rmq.dev/config-checksum: e07eabceb68b2c14adcba4f9d6116b7c
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

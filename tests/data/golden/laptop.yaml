@@ -611,13 +611,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -648,13 +652,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -685,13 +693,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -814,7 +826,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "649b69e712a82cbe1265214a0734482a"
+        rmq.dev/config-checksum: ba228d68ebb370e33fba8d6ad1488481
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -671,13 +671,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -708,13 +712,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -745,13 +753,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -996,7 +1008,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "0c290714069a938a09b7defbc6230f06"
+        rmq.dev/config-checksum: ca76f41dee30239ff36eed20079d0717
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1429,6 +1441,7 @@ spec:
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-XX:ActiveProcessorCount=4"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

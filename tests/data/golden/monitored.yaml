@@ -640,13 +640,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -677,13 +681,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -714,13 +722,17 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -843,7 +855,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "15f7e41f61247efea8cb1ef0cb7fe9df"
+        rmq.dev/config-checksum: dee489eb44f30254e7c2da4645842771
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1257,6 +1269,7 @@ spec:
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-XX:ActiveProcessorCount=4"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1696,6 +1709,20 @@ spec:
         summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
         command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
+    - alert: RocketMQGuardMissing
+      expr: |-
+        max by (pod) (up{job="default/rocketmq", container="broker"} == 1)
+        unless on (pod) rmq_replication_guard_complete{job="default/rocketmq"} == 1
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Broker {{ $labels.pod }} does not report a complete replication guard: a failover can lose acknowledged messages."
+        summary_zh: "Broker {{ $labels.pod }} 未报告完整的复制保护：故障切换可能丢失已确认的消息。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "docs/metrics.md, RocketMQGuardMissing"
     - alert: RocketMQSendsRefused
       expr: |-
         sum by (node_id) (rate(rocketmq_rpc_latency_milliseconds_count{job="default/rocketmq", request_code=~"send_.*", response_code=~"system_error|system_busy|service_not_available|flush_slave_timeout|slave_not_available|flush_disk_timeout"}[120s]))

@@ -730,14 +730,18 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -773,14 +777,18 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -816,14 +824,18 @@ data:
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    rmqReplicationGuard=expected
+    sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
@@ -956,7 +968,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: f20b4b72b0c5324f93951b22ff1cd0e1
+        rmq.dev/config-checksum: "421af0fc95c951e5d68901a1a0c7d52f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1606,6 +1618,7 @@ spec:
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-XX:ActiveProcessorCount=4"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -2128,6 +2141,20 @@ spec:
         summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
         command: "rmq status --live -n default --name rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
+    - alert: RocketMQGuardMissing
+      expr: |-
+        max by (pod) (up{job="default/rocketmq", container="broker"} == 1)
+        unless on (pod) rmq_replication_guard_complete{job="default/rocketmq"} == 1
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Broker {{ $labels.pod }} does not report a complete replication guard: a failover can lose acknowledged messages."
+        summary_zh: "Broker {{ $labels.pod }} 未报告完整的复制保护：故障切换可能丢失已确认的消息。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "docs/metrics.md, RocketMQGuardMissing"
     - alert: RocketMQSendsRefused
       expr: |-
         sum by (node_id) (rate(rocketmq_rpc_latency_milliseconds_count{job="default/rocketmq", request_code=~"send_.*", response_code=~"system_error|system_busy|service_not_available|flush_slave_timeout|slave_not_available|flush_disk_timeout"}[120s]))

@@ -308,11 +308,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -337,11 +340,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -366,11 +372,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -494,7 +503,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: edcbadd211a70e361ebf479db54ddc6a
+        rmq.dev/config-checksum: "858c1ee4f8cf7712ff451010dac431d7"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -760,11 +769,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -789,11 +801,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -818,11 +833,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
@@ -946,7 +964,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "5ae730a32d4066c6d0002d6bd18e26bf"
+        rmq.dev/config-checksum: "32073289647462f8584433bf3ca57bc6"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

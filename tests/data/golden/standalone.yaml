@@ -306,11 +306,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
@@ -425,7 +428,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: ed937bb567f2e4ce72da6000f2192a2f
+        rmq.dev/config-checksum: fc39f675c5ee42ce9fce670e5918ee42
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -614,11 +617,14 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
@@ -733,7 +739,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: db6e92f3758102b5aaf7483f85d20899
+        rmq.dev/config-checksum: "9c3f2146cea6a4fa2298bc424304c8f0"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

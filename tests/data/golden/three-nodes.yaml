@@ -394,6 +394,9 @@ data:
     autoCreateTopicEnable=false
     deleteWhen=04
     fileReservedTime=72
+    heartbeatThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
@@ -412,6 +415,9 @@ data:
     autoCreateTopicEnable=false
     deleteWhen=04
     fileReservedTime=72
+    heartbeatThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
@@ -430,6 +436,9 @@ data:
     autoCreateTopicEnable=false
     deleteWhen=04
     fileReservedTime=72
+    heartbeatThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
     waitTimeMillsInSendQueue=1000
   logback_broker.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
@@ -654,7 +663,7 @@ spec:
         app.kubernetes.io/name: rocketmq
         rmq.dev/group: "0"
       annotations:
-        rmq.dev/config-checksum: dd30dcc00e7be5cf7f0510d198637047
+        rmq.dev/config-checksum: f96cd47bfd8042720ef01e8c709c176e
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -23,6 +23,9 @@ const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 /// The file stem of `tests/tools/rocketmq/stress.yaml`, a values file that stress-tests `broker.config`.
 const STRESS_CASE_NAME: &str = "stress";
 
+/// The key that `rmq` renders for `rmq status`. No config class of RocketMQ reads it.
+const AGENT_KEY: &str = "rmqReplicationGuard";
+
 /// A test case: the text of a values file and its `broker.config` settings. RocketMQ must read them back unchanged.
 struct Case {
     name: String,
@@ -81,7 +84,8 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
     for (role, files) in &written {
         let paths: Vec<PathBuf> = files.keys().cloned().collect();
         let key_results = rocketmq::read_configs(version, role, &paths)?;
-        rocketmq::check_read_as_written(&key_results)?;
+        let for_rocketmq = key_results.iter().filter(|key_result| key_result.key != AGENT_KEY);
+        rocketmq::check_read_as_written(&for_rocketmq.cloned().collect::<Vec<_>>())?;
         for (path, (case, lines)) in files {
             let in_file: Vec<&KeyReadResult> =
                 key_results.iter().filter(|key_result| key_result.file == *path).collect();

@@ -19,6 +19,7 @@ use super::{Severity, agent};
 use crate::analysis::discovery::volume::Volume;
 use crate::analysis::discovery::{Config, ConfigText, DiscoveredComponent, FileId, Image};
 use crate::cluster::Role;
+use crate::cluster::agent::GUARD_MARKER;
 use crate::diagnostic::msg;
 use crate::diagnostic::redact::MASK;
 use crate::rocketmq::Version;
@@ -216,6 +217,8 @@ fn assess_setting(
         unknown(msg!("a script sets this value"))
     } else if old_effective.is_some() && old_effective == new_effective {
         return (key.to_owned(), Verdict::Harmless(SAME_VALUE));
+    } else if values.iter().flatten().all(|value| (key, value.as_str()) == GUARD_MARKER) {
+        Verdict::Harmless("it only tells `rmq status` to expect the replication guard")
     } else if is_ignored && is_unset_in_new {
         Verdict::Harmless("this RocketMQ version does not read the key")
     } else if is_ignored {

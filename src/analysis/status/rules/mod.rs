@@ -9,6 +9,7 @@ mod delivery_blocked;
 mod disk_pressure;
 mod duplicate_client_id;
 mod facts_contradict;
+mod guard_missing;
 mod lag_without_consumer;
 mod messages_failing;
 mod multiple_masters;
@@ -58,4 +59,5 @@ rules! {
     delivery_blocked
     proxy_down
     facts_contradict
+    guard_missing
 }

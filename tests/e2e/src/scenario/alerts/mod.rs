@@ -41,6 +41,9 @@ pub const MONITORED_VALUES_ARGS: [&str; 4] = ["-f", "examples/monitored.yaml", "
 const SMALL_CLUSTER_VALUES: &str =
     "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.replicas=1,console.enabled=false,toolbox.enabled=false";
 
+/// The series that only controller mode exports. Its alert fires without it, so the `alerts` scenario covers it.
+const CONTROLLER_MODE_SERIES: &str = "rmq_replication_guard_complete";
+
 /// The time to wait for metric data. A `rate()` has no result until Prometheus has scraped twice.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -56,6 +59,7 @@ fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Re
     let controller_mode_objects = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panel_queries(&release.objects)?;
     queries.extend(alert_queries(&controller_mode_objects)?);
+    queries.retain(|query| !query.contains(CONTROLLER_MODE_SERIES));
     await_all_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
     await_panel_data(&prometheus, &panel_queries(&release.objects)?)?;
     measured.notes.push(format!("{} series in {} queries", metric_names(&queries).len(), queries.len()));

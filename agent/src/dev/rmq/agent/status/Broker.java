@@ -16,7 +16,8 @@ final class Broker {
                 + " minInSyncReplicas totalReplicas fileReservedTime diskMaxUsedSpaceRatio"
                 + " diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio cleanFileForciblyEnable"
                 + " deleteFileBatchMax mappedFileSizeCommitLog flushDiskType"
-                + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills";
+                + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills rmqReplicationGuard"
+                + " rmqReplicationGuardComplete";
 
     private static final String STATS_KEYS =
             "brokerVersionDesc bootTimestamp commitLogDiskRatio commitLogMinOffset"

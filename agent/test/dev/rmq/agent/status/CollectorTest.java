@@ -80,6 +80,17 @@ public class CollectorTest {
     }
 
     @Test
+    public void keepsTheStateOfTheReplicationGuard() throws IOException {
+        servers.respond(
+                MASTER, 26, "rmqReplicationGuardComplete=false\nrmqReplicationGuard=true\n");
+        Json snapshot = servers.collect();
+        assertEquals("2", snapshot.get("revision").text(""));
+        assertEquals(
+                "{\"rmqReplicationGuard\":\"true\",\"rmqReplicationGuardComplete\":\"false\"}",
+                item(snapshot, "brokers", 0).get("config").toString());
+    }
+
+    @Test
     public void silentServersShareOneDeadline() throws IOException {
         servers.secondMillis = 500;
         servers.environment.put("NAMESRV_ADDR", "dead:9876;" + NAME_SERVER);
