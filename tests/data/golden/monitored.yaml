@@ -596,7 +596,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "74e8fdc0bc7175f93df1b607fc45afffb056b7ba524173928a23322e34fc9011"
+  # SHA-256: f5f9b3a484e1ca61821dfbe90e8915e8d020d91e335d1c84e3beaaa4c78389aa
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
