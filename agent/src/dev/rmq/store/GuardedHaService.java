@@ -47,6 +47,8 @@ final class GuardedHaService extends AutoSwitchHAService {
     public void start() throws Exception {
         // A demotion waits for a last transaction check, unless its thread is a daemon.
         broker.getTransactionalMessageCheckService().setDaemon(true);
+        broker.getBrokerOuterAPI()
+                .registerRPCHook(new ProposalCheck(electable, this::connected, unfencedMinimum));
         super.start();
     }
 
@@ -66,7 +68,9 @@ final class GuardedHaService extends AutoSwitchHAService {
 
     @Override
     public void setSyncStateSet(Set<Long> confirmed) {
-        electable.confirm(confirmed);
+        // The caller has already stored the epoch, and holds the lock that protects it.
+        electable.confirm(
+                confirmed, broker.getReplicasManager().getSyncStateSet().getSyncStateSetEpoch());
         super.setSyncStateSet(confirmed);
     }
 
@@ -75,10 +79,47 @@ final class GuardedHaService extends AutoSwitchHAService {
         return electable.brokers();
     }
 
+    /** If this set has one member, RocketMQ delivers messages without any replication. */
     @Override
-    public void notifySyncStateSetChanged(Set<Long> proposal) {
-        electable.propose(proposal);
-        super.notifySyncStateSetChanged(proposal);
+    public Set<Long> getLocalSyncStateSet() {
+        return electable.brokers();
+    }
+
+    /** The superclass ignores a connection on which the replica has not yet sent an offset. */
+    @Override
+    public long computeConfirmOffset() {
+        // The superclass iterates without this lock. An exception would close a healthy connection.
+        synchronized (connectionList) {
+            long offset = super.computeConfirmOffset();
+            return electable.isSafe(offset, brokersAt(offset), 1)
+                    ? offset
+                    : store.getConfirmOffsetDirectly();
+        }
+    }
+
+    /** The superclass reacts only to confirmed brokers, of which this broker is one. */
+    @Override
+    public void updateConfirmOffsetWhenSlaveAck(Long replica) {
+        super.updateConfirmOffsetWhenSlaveAck(
+                electable.isUnconfirmed(replica) ? getLocalBrokerId() : replica);
+    }
+
+    @Override
+    public void maybeExpandInSyncStateSet(Long replica, long offset) {
+        super.maybeExpandInSyncStateSet(replica, offset);
+        if (electable.advance(replica, offset)) {
+            report();
+        }
+    }
+
+    /** The superclass calls this for a replica that has caught up. */
+    @Override
+    public void notifySyncStateSetChanged(Set<Long> expanded) {
+        electable.join(expanded, store::getMaxPhyOffset);
+    }
+
+    private void report() {
+        super.notifySyncStateSetChanged(electable.brokers());
     }
 
     @Override
@@ -86,7 +127,7 @@ final class GuardedHaService extends AutoSwitchHAService {
         super.registerSyncStateSetChangedListener(
                 queued -> {
                     // The queued set is outdated: it can add a replica that lacks messages.
-                    Set<Long> proposal = update(electable.brokers());
+                    Set<Long> proposal = electable.expand(connected(), getLocalBrokerId());
                     if (!electable.isConfirmed(proposal)) {
                         reporter.accept(proposal);
                     }
@@ -95,7 +136,7 @@ final class GuardedHaService extends AutoSwitchHAService {
 
     @Override
     public Set<Long> maybeShrinkSyncStateSet() {
-        return update(super.maybeShrinkSyncStateSet());
+        return electable.shrink(super.maybeShrinkSyncStateSet(), connected(), getLocalBrokerId());
     }
 
     /** Only asks the controllers to remove the replica. The superclass would not wait for them. */
@@ -106,7 +147,7 @@ final class GuardedHaService extends AutoSwitchHAService {
             connectionList.remove(connection);
         }
         if (isMaster() && !store.isShutdown()) {
-            super.notifySyncStateSetChanged(electable.brokers());
+            report();
         }
     }
 
@@ -139,7 +180,7 @@ final class GuardedHaService extends AutoSwitchHAService {
         long epoch = store.getStateMachineVersion();
         long offset = store.getMaxPhyOffset();
         for (int polls = 0; polls < 100 && isMaster(); polls++) {
-            if (electable.isSafe(brokersAt(offset), 1)) {
+            if (electable.isSafe(offset, brokersAt(offset), 1)) {
                 return isMaster() && store.getStateMachineVersion() == epoch;
             }
             Thread.sleep(10);
@@ -154,11 +195,11 @@ final class GuardedHaService extends AutoSwitchHAService {
     /** RocketMQ counts connections instead of replicas, and checks the minimum only on entry. */
     private boolean isReplicated(long offset) {
         int minimum = Math.min(unfencedMinimum, config.getMinInSyncReplicas());
-        return electable.isSafe(brokersAt(offset), minimum);
+        return electable.isSafe(offset, brokersAt(offset), minimum);
     }
 
-    private Set<Long> update(Set<Long> proposal) {
-        return electable.update(proposal, brokersAt(Long.MIN_VALUE), getLocalBrokerId());
+    private Set<Long> connected() {
+        return brokersAt(Long.MIN_VALUE);
     }
 
     /** Returns this broker, and the connected replicas that have confirmed {@code offset}. */

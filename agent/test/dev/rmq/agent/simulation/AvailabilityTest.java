@@ -5,6 +5,8 @@ import static org.junit.Assert.assertTrue;
 
 import org.junit.Test;
 
+import java.util.EnumSet;
+
 /** Agents that do nothing would be safe. These tests require them to act, in simulated time. */
 public class AvailabilityTest {
     @Test
@@ -55,6 +57,23 @@ public class AvailabilityTest {
                     long delay = elected - run.cluster.schedule.lastFaultAt;
                     assertTrue("the election took " + delay + " ms", delay < 2000);
                 });
+    }
+
+    /** No proposal can change the epoch: the only live broker is the whole SyncStateSet. */
+    @Test
+    public void masterThatMayWorkAloneContinuesWithoutAProposedReplica() {
+        for (long seed = 0; seed < 40; seed++) {
+            Schedule schedule =
+                    new Schedule(seed)
+                            .then(Fault.REPLICAS_CRASH, 1000, 2000)
+                            .atJoin(EnumSet.of(Fault.REPLICAS_CRASH), 20_000, 20_000);
+            if (schedule.minInSyncReplicas == 1) {
+                Run run = Run.withAgents(schedule);
+                assertTrue(
+                        run.toString(),
+                        run.violations().isEmpty() && run.cluster.client.longestGap < 6000);
+            }
+        }
     }
 
     @Test

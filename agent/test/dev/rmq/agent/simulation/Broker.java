@@ -82,6 +82,15 @@ final class Broker extends Jvm {
         return isListening;
     }
 
+    /** Runs the next step of a thread that the kernel may preempt first. */
+    void preempt(Runnable step) {
+        if (cluster.schedule.hasSlowThreads && scheduler.between(0, 1) == 0) {
+            after(scheduler.between(1, 3000), step);
+        } else {
+            step.run();
+        }
+    }
+
     /** Deletes the Pod: the preStop hook runs, and then the JVM gets SIGTERM. */
     void stop(int downtime) {
         if (isUp && !isStopping()) {

@@ -40,6 +40,9 @@ final class Cluster {
     /** Faults that start when an agent first requests an election, before the request leaves. */
     final Queue<Injection> atElection = new ArrayDeque<>();
 
+    /** Faults that start when a master next proposes a new replica, before the request leaves. */
+    final Queue<Injection> atJoin = new ArrayDeque<>();
+
     private final Map<String, Jvm> addresses = new HashMap<>();
 
     /** {@code defects} is null for RocketMQ without agents. */

@@ -12,6 +12,10 @@ import java.util.function.Consumer;
 /** ReplicasInfoManager, DefaultElectPolicy and DefaultBrokerHeartbeatManager. */
 final class Controller extends Jvm {
     static final int HEARTBEAT_TIMEOUT_MS = 10_000;
+
+    /** The response to a proposal that is valid, except that it names an inactive broker. */
+    static final SyncState NOT_ALIVE = new SyncState(null, 0, 0, 0);
+
     private static final int SCAN_NOT_ACTIVE_BROKER_MS = 1000;
     private static final int SCAN_INACTIVE_MASTER_MS = 30_000;
 
@@ -137,10 +141,14 @@ final class Controller extends Jvm {
                                     && proposal.masterEpoch == old.masterEpoch
                                     && proposal.membersEpoch == old.membersEpoch
                                     && proposal.members != old.members
-                                    && proposal.contains(old.master)
-                                    && cluster.brokers.stream()
-                                            .filter(proposal::contains)
-                                            .allMatch(this::isActive);
+                                    && proposal.contains(old.master);
+                    if (isValid
+                            && !cluster.brokers.stream()
+                                    .filter(proposal::contains)
+                                    .allMatch(this::isActive)) {
+                        reply.accept(NOT_ALIVE);
+                        return;
+                    }
                     if (isValid) {
                         raft.state =
                                 new SyncState(
@@ -154,6 +162,7 @@ final class Controller extends Jvm {
                                                 cluster.brokers.stream()
                                                         .filter(proposal::contains)
                                                         .toArray()));
+                        cluster.invariants.checkElectable();
                     }
                     reply.accept(isValid ? raft.state : null);
                 });

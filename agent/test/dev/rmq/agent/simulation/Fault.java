@@ -10,6 +10,7 @@ enum Fault {
     BROKER_CRASH(on -> on.cluster.crash(on.broker(), on.millis)),
     BROKER_STOP(on -> on.broker().stop(on.millis)),
     MASTER_STOP(on -> on.cluster.master().stop(on.millis)),
+    REPLICAS_CRASH(Injection::crashReplicas),
 
     /**
      * The kernel still accepts connections, and the JVM handles queued requests when it resumes.

@@ -25,7 +25,7 @@ final class HaService {
     static final int SLAVE_TIMEOUT_MS = 3000;
     private static final int MAX_TIME_NOT_CAUGHT_UP_MS = 5000;
 
-    /** A proposal that the guard narrows to the electable brokers when it is sent. */
+    /** A proposal that the guard replaces with the electable brokers when it is sent. */
     private static final int ALL_ELECTABLE = 0xfe;
 
     private final Broker broker;
@@ -51,6 +51,8 @@ final class HaService {
         electable = isGuarded ? new Electable() : null;
         this.broker = broker;
         scheduler = broker.scheduler;
+        // The store's checkpoint keeps this offset across restarts.
+        confirmOffset = broker.ha == null ? 0 : broker.ha.confirmOffset;
     }
 
     /** Replies true to acknowledge the message. */
@@ -80,12 +82,45 @@ final class HaService {
                 return;
             }
             Send send = waiting.poll();
-            send.reply.accept(!isLate && (electable == null || isSafe(send)));
+            boolean isAcknowledged = !isLate && (electable == null || isSafe(send));
+            if (isAcknowledged && electable != null) {
+                broker.cluster.invariants.onRelease(broker, send.offset, "acknowledged");
+            }
+            send.reply.accept(isAcknowledged);
         }
     }
 
+    /** What the reput thread delivers to consumers, and what awaitReplication accepts. */
+    private void release() {
+        if (electable == null || !broker.replicas.isMaster() || !broker.isListening()) {
+            return;
+        }
+        Invariants invariants = broker.cluster.invariants;
+        int end = broker.log.size();
+        invariants.onRelease(broker, deliverable(), "delivered");
+        if (electable.isSafe(end, brokersAt(end), 1)) {
+            invariants.onRelease(broker, end, "reported as replicated");
+        }
+    }
+
+    /** CommitLog.getConfirmOffset. */
+    private int deliverable() {
+        return localSet() == broker.bit ? broker.log.size() : confirmOffset;
+    }
+
+    private int localSet() {
+        return electable == null ? syncStateSet : required();
+    }
+
+    private Set<Long> connected() {
+        return brokersAt(Integer.MIN_VALUE);
+    }
+
     private boolean isSafe(Send send) {
-        return electable.isSafe(brokersAt(send.offset), broker.cluster.schedule.minInSyncReplicas)
+        return electable.isSafe(
+                        send.offset,
+                        brokersAt(send.offset),
+                        broker.cluster.schedule.minInSyncReplicas)
                 && broker.replicas.isMaster()
                 && broker.replicas.masterEpoch == send.epoch;
     }
@@ -120,11 +155,27 @@ final class HaService {
 
     /** Returns the set to send to the controller now, or 0 to send nothing. */
     int updateProposal(int members) {
-        if (electable == null) {
-            return members;
+        return electable == null ? members : ifChanged(electable.expand(connected(), broker.id));
+    }
+
+    private int ifChanged(Set<Long> proposal) {
+        return electable.isConfirmed(proposal) ? 0 : bits(proposal);
+    }
+
+    /** ProposalCheck, before the request. */
+    boolean maySend(SyncState proposal) {
+        return electable == null || electable.maySend(ids(proposal.members), proposal.membersEpoch);
+    }
+
+    /** ProposalCheck, after the response. */
+    void onNotAlive(SyncState proposal) {
+        if (electable != null) {
+            electable.onNotAlive(
+                    ids(proposal.members),
+                    proposal.membersEpoch,
+                    connected(),
+                    broker.cluster.schedule.minInSyncReplicas);
         }
-        Set<Long> updated = electable.update(ids(members), brokersAt(Integer.MIN_VALUE), broker.id);
-        return electable.isConfirmed(updated) ? 0 : bits(updated);
     }
 
     /** This ignores minInSyncReplicas: a set that has shrunk to the master acknowledges alone. */
@@ -150,9 +201,9 @@ final class HaService {
         new ArrayList<>(connections).forEach(this::close);
     }
 
-    void setSyncStateSet(int members) {
+    void setSyncStateSet(int members, int epoch) {
         if (electable != null) {
-            electable.confirm(ids(members));
+            electable.confirm(ids(members), epoch);
         }
         confirmed = members;
         syncStateSet = members;
@@ -162,18 +213,17 @@ final class HaService {
     }
 
     private void propose(int members) {
-        boolean isGuardedJoin = electable != null && (members & ~syncStateSet) != 0;
-        if (isGuardedJoin) {
-            electable.propose(ids(members));
-        }
         proposed = members;
-        if (broker.replicas.isMaster()) {
-            broker.replicas.report(isGuardedJoin ? ALL_ELECTABLE : members);
+        if (electable != null) {
+            electable.join(ids(members), broker.log::size);
+        } else if (broker.replicas.isMaster()) {
+            broker.replicas.report(members);
         }
     }
 
-    void shrink() {
-        int members = syncStateSet;
+    /** Returns the set that the periodic check sends to the controller, or 0 to send nothing. */
+    int shrink() {
+        int members = localSet();
         for (Broker replica : broker.cluster.brokers) {
             Long time = caughtUpAt.get(replica);
             if (replica != broker
@@ -181,11 +231,11 @@ final class HaService {
                 members &= ~replica.bit;
             }
         }
-        if (members != syncStateSet) {
-            propose(members);
-        } else if (electable == null ? members != confirmed : updateProposal(members) != 0) {
-            broker.replicas.report(members);
+        proposed = members != localSet() ? members : proposed;
+        if (electable != null) {
+            return ifChanged(electable.shrink(ids(members), connected(), broker.id));
         }
+        return members == confirmed ? 0 : members;
     }
 
     void onHandshake(HaConnection connection) {
@@ -206,14 +256,19 @@ final class HaService {
             transfer(connection);
         }
         Broker replica = connection.replica;
-        if (broker.replicas.isMaster()
-                && !connection.isLearner
-                && offset >= confirmOffset
-                && (syncStateSet & replica.bit) == 0) {
-            caughtUpAt.put(replica, scheduler.now);
-            propose(syncStateSet | replica.bit);
+        if (broker.replicas.isMaster() && !connection.isLearner) {
+            if (offset >= deliverable() && (localSet() & replica.bit) == 0) {
+                caughtUpAt.put(replica, scheduler.now);
+                int members = localSet() | replica.bit;
+                broker.preempt(() -> propose(members));
+            }
+            if (electable != null && electable.advance((long) replica.id, offset)) {
+                broker.replicas.report(ALL_ELECTABLE);
+            }
         }
-        updateConfirmOffset();
+        if ((localSet() & replica.bit) != 0) {
+            updateConfirmOffset();
+        }
         completeSends();
     }
 
@@ -227,7 +282,9 @@ final class HaService {
                 offset = connection.ackOffset > 0 ? Math.min(offset, connection.ackOffset) : offset;
             }
         }
-        confirmOffset = missing == 0 ? offset : confirmOffset;
+        if (missing == 0 && (electable == null || electable.isSafe(offset, brokersAt(offset), 1))) {
+            confirmOffset = offset;
+        }
     }
 
     /**
@@ -255,8 +312,8 @@ final class HaService {
                 transfer(connection);
             }
         }
-        updateConfirmOffset();
         completeSends();
+        release();
     }
 
     void close(HaConnection connection) {
@@ -280,7 +337,7 @@ final class HaService {
                 connection ->
                         connection.toReplica.send(() -> connection.client.onClose(connection)));
         connections.clear();
-        confirmOffset = broker.log.size();
+        confirmOffset = Math.min(confirmOffset, broker.log.size());
     }
 
     String status() {
@@ -292,7 +349,7 @@ final class HaService {
                             + ":40000\",\"diff\":"
                             + (broker.log.size() - connection.ackOffset)
                             + ",\"inSync\":"
-                            + ((syncStateSet & connection.replica.bit) != 0)
+                            + ((localSet() & connection.replica.bit) != 0)
                             + ",\"slaveAckOffset\":"
                             + connection.ackOffset
                             + "}");
@@ -301,7 +358,7 @@ final class HaService {
                    + "\"haConnectionInfo\":"
                 + list
                 + ",\"inSyncSlaveNums\":"
-                + (Integer.bitCount(syncStateSet) - 1)
+                + (Integer.bitCount(localSet()) - 1)
                 + ",\"master\":true,\"masterCommitLogMaxOffset\":"
                 + broker.log.size()
                 + "}";

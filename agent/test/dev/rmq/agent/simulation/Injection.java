@@ -66,6 +66,15 @@ final class Injection {
         }
     }
 
+    void crashReplicas() {
+        Broker master = cluster.master();
+        for (Broker broker : cluster.brokers) {
+            if (broker != master) {
+                cluster.crash(broker, millis);
+            }
+        }
+    }
+
     void cutMasterFrom(List<? extends Jvm> peers) {
         int direction = direction();
         peers.forEach(peer -> cut(cluster.master().node, peer.node, direction));

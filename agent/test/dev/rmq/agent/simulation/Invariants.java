@@ -5,7 +5,7 @@ import dev.rmq.agent.remoting.Request;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks each request of an agent against the true state of the cluster. */
+/** Checks each decision of an agent or a replication guard against the cluster's true state. */
 final class Invariants {
     /** A master needs this long to read a suspicion and to respond, with a margin. */
     private static final int WITNESS_MS = 4000;
@@ -19,6 +19,12 @@ final class Invariants {
 
     private final Cluster cluster;
 
+    /** The end of the longest log that a guard has released, its last message, and how. */
+    private int releasedOffset;
+
+    private int releasedMessage;
+    private String release;
+
     Invariants(Cluster cluster) {
         this.cluster = cluster;
     }
@@ -26,6 +32,27 @@ final class Invariants {
     void violate(Rule rule, String detail) {
         cluster.scheduler.trace("VIOLATION", rule + ": " + detail);
         violations.putIfAbsent(rule, detail);
+    }
+
+    /** Records that a master treats its log as safe up to {@code offset}. */
+    void onRelease(Broker master, int offset, String verb) {
+        if (offset > releasedOffset) {
+            releasedOffset = offset;
+            releasedMessage = master.log.get(offset - 1);
+            release = verb;
+            checkElectable();
+        }
+    }
+
+    void checkElectable() {
+        for (Broker broker : cluster.brokers) {
+            if (releasedOffset > 0
+                    && cluster.raft.state.contains(broker)
+                    && (broker.log.size() < releasedOffset
+                            || broker.log.get(releasedOffset - 1) != releasedMessage)) {
+                violate(Rule.ELECTABLE_HAVE_ALL, broker + " lacks a message that was " + release);
+            }
+        }
     }
 
     void onRequest(Agent agent, Jvm server, Request request) {

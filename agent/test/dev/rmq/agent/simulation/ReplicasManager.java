@@ -30,6 +30,7 @@ final class ReplicasManager {
     private Controller leader;
     private int membersEpoch;
     private boolean isReporting;
+    private boolean isChecking;
     private int nextReport;
 
     ReplicasManager(Broker broker) {
@@ -53,7 +54,7 @@ final class ReplicasManager {
                 CHECK_SYNC_STATE_SET_MS,
                 () -> {
                     if (isMaster() && broker.scheduler.now - roleChangedAt >= FIRST_CHECK_MS) {
-                        broker.ha.shrink();
+                        checkSyncStateSet();
                     }
                 });
     }
@@ -177,7 +178,7 @@ final class ReplicasManager {
     private void changeSyncStateSet(SyncState state) {
         if (state.membersEpoch > membersEpoch) {
             membersEpoch = state.membersEpoch;
-            broker.ha.setSyncStateSet(state.members);
+            broker.ha.setSyncStateSet(state.members, membersEpoch);
         }
     }
 
@@ -188,22 +189,52 @@ final class ReplicasManager {
             return;
         }
         nextReport = 0;
-        int updated = broker.ha.updateProposal(members);
-        if (updated == 0) {
-            return;
-        }
         isReporting = true;
-        SyncState proposal = new SyncState(broker, masterEpoch, updated, membersEpoch);
-        askLeader(
-                (controller, reply) -> controller.alterSyncStateSet(proposal, reply),
-                state -> {
+        alterSyncStateSet(
+                broker.ha.updateProposal(members),
+                () -> {
                     isReporting = false;
-                    if (state != null) {
-                        changeSyncStateSet(state);
-                    }
                     if (nextReport != 0) {
                         report(nextReport);
                     }
+                });
+    }
+
+    /** The periodic check sends its proposals on a thread of its own. */
+    private void checkSyncStateSet() {
+        if (!isChecking) {
+            isChecking = true;
+            alterSyncStateSet(broker.ha.shrink(), () -> isChecking = false);
+        }
+    }
+
+    /** The thread reads the epochs only after it has computed {@code members}, which may be 0. */
+    private void alterSyncStateSet(int members, Runnable done) {
+        if (members == 0) {
+            done.run();
+        } else {
+            broker.preempt(
+                    () -> send(new SyncState(broker, masterEpoch, members, membersEpoch), done));
+        }
+    }
+
+    private void send(SyncState proposal, Runnable done) {
+        if (!broker.ha.maySend(proposal)) {
+            done.run();
+            return;
+        }
+        while ((proposal.members & ~cluster.raft.state.members) != 0 && !cluster.atJoin.isEmpty()) {
+            cluster.atJoin.poll().start();
+        }
+        askLeader(
+                (controller, reply) -> controller.alterSyncStateSet(proposal, reply),
+                state -> {
+                    if (state == Controller.NOT_ALIVE) {
+                        broker.ha.onNotAlive(proposal);
+                    } else if (state != null) {
+                        changeSyncStateSet(state);
+                    }
+                    done.run();
                 });
     }
 

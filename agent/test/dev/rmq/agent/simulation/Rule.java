@@ -5,6 +5,12 @@ enum Rule {
     /** No acknowledged message is lost, whether or not RocketMQ alone would lose it. */
     NO_LOSS,
 
+    /**
+     * Every broker in the controllers' SyncStateSet has each message that a guarded master has
+     * acknowledged, delivered or reported as replicated. Otherwise, one more fault would lose it.
+     */
+    ELECTABLE_HAVE_ALL,
+
     /** Agents neither fence, replace nor restart a broker while brokers and network are intact. */
     HEALTHY_MASTER_STAYS,
 

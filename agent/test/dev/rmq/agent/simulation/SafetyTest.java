@@ -49,6 +49,18 @@ public class SafetyTest {
     }
 
     @Test
+    public void faultsWhileAReplicaJoins() {
+        Seeds.check(
+                100,
+                seed ->
+                        new Schedule(seed)
+                                .withSlowThreads()
+                                .then(Fault.REPLICAS_CRASH, 1000, 3000)
+                                .atJoin(Fault.ALL, 1000, 7000));
+        Seeds.check(100, seed -> Schedule.mixed(seed, Fault.PARTITIONS).withSlowThreads());
+    }
+
+    @Test
     public void pausedVirtualMachines() {
         Seeds.check(150, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 5000, 9000));
         Seeds.check(100, seed -> new Schedule(seed).then(Fault.VM_PAUSE, 1000, 60_000));

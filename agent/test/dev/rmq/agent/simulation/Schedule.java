@@ -42,6 +42,9 @@ final class Schedule {
     /** A stopping master stays as a replica that cannot be elected. Requests are not modelled. */
     boolean forwards;
 
+    /** A master's threads can stall between two steps that no lock protects. */
+    boolean hasSlowThreads;
+
     /** When the last fault starts. */
     int lastFaultAt = WARM_UP_MS;
 
@@ -87,6 +90,11 @@ final class Schedule {
         return this;
     }
 
+    Schedule withSlowThreads() {
+        hasSlowThreads = true;
+        return this;
+    }
+
     Schedule withInertGuard() {
         hasInertGuard = true;
         return this;
@@ -124,6 +132,21 @@ final class Schedule {
         faults.add(fault);
         injections.add(
                 cluster -> cluster.atElection.add(new Injection(cluster, fault, millis, choices)));
+        return this;
+    }
+
+    /** Adds a fault for the first time after the last one that a master proposes a new replica. */
+    Schedule atJoin(Set<Fault> kinds, int shortest, int longest) {
+        Fault fault = any(kinds);
+        int millis = shortest + random.nextInt(longest - shortest + 1);
+        int at = lastFaultAt;
+        long choices = random.nextLong();
+        faults.add(fault);
+        injections.add(
+                cluster -> {
+                    Injection injection = new Injection(cluster, fault, millis, choices);
+                    cluster.scheduler.after(at, () -> cluster.atJoin.add(injection));
+                });
         return this;
     }
 

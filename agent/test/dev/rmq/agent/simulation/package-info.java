@@ -6,7 +6,7 @@
  * replay a failure, and how to run more seeds.
  *
  * <p>The servers follow RocketMQ's classes of the same names, with the timers that rmq renders. The
- * model leaves out disk failures, the epoch file, DNS, TLS, consumers, and the loss of the
+ * model leaves out disk failures, the epoch file, DNS, TLS, consumer offsets, and the loss of the
  * controllers' data.
  */
 package dev.rmq.agent.simulation;
