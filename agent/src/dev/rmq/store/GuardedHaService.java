@@ -31,6 +31,9 @@ final class GuardedHaService extends AutoSwitchHAService {
     /** A fence raises the setting at run time, but must not fail the sends that already wait. */
     private final int unfencedMinimum;
 
+    /** Unlike the broker's role, this is set before a new master closes its old connections. */
+    private volatile boolean acceptsReplicas;
+
     GuardedHaService(BrokerController broker, DefaultMessageStore store) {
         this.broker = broker;
         this.store = store;
@@ -54,12 +57,14 @@ final class GuardedHaService extends AutoSwitchHAService {
 
     @Override
     public boolean changeToMaster(int epoch) throws RocksDBException {
+        acceptsReplicas = true;
         metadata.onElected();
         return super.changeToMaster(epoch);
     }
 
     @Override
     public boolean changeToSlave(String master, int epoch, Long brokerId) {
+        acceptsReplicas = false;
         if (getHAClient() == null && epoch >= getLastEpoch()) {
             PromptHaClient.install(this, brokerId, metadata);
         }
@@ -137,6 +142,21 @@ final class GuardedHaService extends AutoSwitchHAService {
     @Override
     public Set<Long> maybeShrinkSyncStateSet() {
         return electable.shrink(super.maybeShrinkSyncStateSet(), connected(), getLocalBrokerId());
+    }
+
+    /**
+     * Only a master serves replicas. A replica with a former master's address would truncate its
+     * log to match that broker's, and drop acknowledged messages.
+     */
+    @Override
+    public void addConnection(HAConnection connection) {
+        synchronized (connectionList) {
+            if (acceptsReplicas) {
+                super.addConnection(connection);
+            } else {
+                connection.close();
+            }
+        }
     }
 
     /** Only asks the controllers to remove the replica. The superclass would not wait for them. */

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The sending side of replication: AutoSwitchHAService, GroupTransferService and CommitLog's
- * in-sync check. As in RocketMQ, a broker of any role accepts replication connections.
+ * in-sync check. Without the guard, a broker of any role accepts replication connections.
  *
  * <p>With agents, it calls the production {@link Electable} wherever GuardedHaService does.
  */
@@ -239,6 +239,10 @@ final class HaService {
     }
 
     void onHandshake(HaConnection connection) {
+        if (electable != null && !broker.replicas.isMaster()) {
+            connection.toReplica.send(() -> connection.client.onClose(connection));
+            return;
+        }
         connections.add(connection);
         connection.lastReadAt = scheduler.now;
         List<Integer> log = new ArrayList<>(broker.log);
