@@ -4,7 +4,7 @@ package dev.rmq.agent.ha;
  * Watches one out-of-sync broker, and demotes it if it still acts as the master.
  *
  * <p>A replaced master may miss the notification. It then keeps accepting sends, and replicas may
- * connect to it again. It is fenced first, because demotion acknowledges its waiting sends.
+ * connect to it again.
  */
 final class StaleMaster {
     private static final int INTERVAL_MS = 1000;
@@ -13,7 +13,6 @@ final class StaleMaster {
     private final Member broker;
     private final Poll poll;
     private HaStatus claim;
-    private Call fencing;
 
     StaleMaster(StateMachine machine, Member broker) {
         this.machine = machine;
@@ -30,7 +29,6 @@ final class StaleMaster {
             machine.controllers.refresh();
         } else if (status != null) {
             claim = null;
-            fencing = null;
         }
         // A view from before the claim could miss this broker's election.
         if (claim == null || state.requestedAt < claim.receivedAt) {
@@ -38,26 +36,12 @@ final class StaleMaster {
         }
         boolean isCurrent = machine.since(claim.requestedAt) <= INTERVAL_MS;
         claim = null;
-        if (!isCurrent || fencing != null && !fencing.isDone()) {
-            return;
-        }
-        if (fencing == null || !fencing.isSuccess()) {
+        if (isCurrent) {
             machine.log(
-                    "stale master %s: fencing it, because %s is the master in epoch %d",
+                    "stale master %s: demoting it, because %s is the master in epoch %d",
                     broker.pod, machine.group.podOf(state.master), state.masterEpoch);
-            int fence = BrokerConfig.newFence(machine);
-            fencing =
-                    machine.send(
-                            broker.address,
-                            BrokerConfig.fence(fence),
-                            StateMachine.REQUEST_TIMEOUT_MS);
-        } else if (machine.since(fencing.receivedAt) > machine.group.slaveTimeoutMillis) {
-            machine.log(
-                    "stale master %s: demoting it, because its waiting sends have timed out",
-                    broker.pod);
             machine.send(
                     broker.address, Requests.roleChanged(state), StateMachine.REQUEST_TIMEOUT_MS);
-            fencing = null;
         }
     }
 }

@@ -251,16 +251,14 @@ public class CoordinatorTest {
     }
 
     @Test
-    public void fencesAStaleMasterBeforeItDemotesIt() {
+    public void demotesAStaleMaster() {
         start("10.0.0.9");
         servers.controller(1, 5, "12")
                 .status(LOCAL, MASTER)
-                .status("b0:10911", MASTER)
-                .config("b0:10911", 2, "b0", 6)
+                .status("b0:10911", RECEIVING)
                 .run(3000);
-        assertEquals(1, servers.sent(UPDATE_BROKER_CONFIG).size());
         assertTrue(servers.sent(NOTIFY_BROKER_ROLE_CHANGED).isEmpty());
-        servers.run(2000);
-        assertFalse(servers.sent(NOTIFY_BROKER_ROLE_CHANGED).isEmpty());
+        servers.status("b0:10911", MASTER).run(2000);
+        assertTrue(servers.sent(NOTIFY_BROKER_ROLE_CHANGED).get(0).startsWith("b0:10911 "));
     }
 }
