@@ -25,10 +25,10 @@ pub fn find_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     Ok(matching)
 }
 
-/// Returns all Java files: the program, its tests, and the end-to-end test of the ACL provider.
+/// Returns all Java files: the program, its tests, and the newer end-to-end test clients.
 pub fn java_files() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for directory in ["agent/src", "agent/test", "tests/e2e/acl"] {
+    for directory in ["agent/src", "agent/test", "tests/e2e/acl", "tests/e2e/java/history", "tests/e2e/java/grpc"] {
         files.extend(find_files(&process::project_root().join(directory), "java")?);
     }
     Ok(files)

@@ -14,7 +14,7 @@ import java.util.Random;
  * The entry point inside a server's JVM: {@code
  * -javaagent:rmq-agent.jar=broker[,election][,forward]} or {@code =proxy}.
  *
- * <p>It starts daemon threads that use the server's port like any client. They call no RocketMQ
+ * <p>It starts daemon threads that use the server's port like any client. They link to no RocketMQ
  * class, and an error in them does not stop the server. The option also puts {@code dev.rmq.store}
  * and {@code dev.rmq.forward} on the class path.
  */

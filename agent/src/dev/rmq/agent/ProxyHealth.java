@@ -1,6 +1,7 @@
 package dev.rmq.agent;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
 import dev.rmq.agent.remoting.Response;
@@ -50,14 +51,31 @@ final class ProxyHealth {
      */
     void report() {
         try {
+            boolean hasStarted = false;
             while (true) {
                 String proxy = "127.0.0.1:" + environment.get("REMOTING_PORT");
                 Response response = transport.call(proxy, routeRequest().forProxy(), TIMEOUT_MS);
+                if (response.isAnswered() && !hasStarted) {
+                    hasStarted = true;
+                    repairTransactionChecks();
+                }
                 pod.reportHealth(response.isAnswered(), response.isSuccess());
                 Thread.sleep(INTERVAL_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void repairTransactionChecks() {
+        try {
+            Object processor = ProxyInternals.messagingProcessor();
+            TransactionChecks.install(processor);
+            StaleConnections connections = new StaleConnections(processor);
+            Client.daemon(() -> connections.watch(pod)).start();
+            pod.log("transaction checks are passed on");
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("transaction checks may not reach producers: " + e);
         }
     }
 

@@ -68,7 +68,7 @@ final class Forwarder implements Relay {
         forwarder.gates.forEach(Gate::startThreads);
         forwarder.dispatcher.setDaemon(true);
         forwarder.dispatcher.start();
-        forwarder.release();
+        forwarder.gates.forEach(Gate::register);
         return forwarder;
     }
 
@@ -128,9 +128,6 @@ final class Forwarder implements Relay {
 
     private void setLocal(boolean value) {
         isLocal = value;
-        for (Gate gate : gates) {
-            gate.register(!value);
-        }
         LockSupport.unpark(dispatcher);
     }
 

@@ -71,18 +71,8 @@ final class Gate implements NettyRequestProcessor {
         }
     }
 
-    /**
-     * On a replica, the ACL check of a retry waits until the message is replicated. That must not
-     * occupy the few send threads.
-     */
-    void register(boolean isForwarding) {
-        boolean mayWait = isForwarding && code == RequestCode.CONSUMER_SEND_MSG_BACK;
-        server.registerProcessor(
-                code,
-                this,
-                mayWait
-                        ? server.getProcessorPair(RequestCode.END_TRANSACTION).getObject2()
-                        : executor);
+    void register() {
+        server.registerProcessor(code, this, executor);
     }
 
     @Override

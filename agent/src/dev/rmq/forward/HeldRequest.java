@@ -1,5 +1,7 @@
 package dev.rmq.forward;
 
+import dev.rmq.broker.Responses;
+
 import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.rocketmq.remoting.RemotingClient;
@@ -62,7 +64,7 @@ final class HeldRequest {
 
     void forward(RemotingClient client, String master)
             throws InterruptedException, RemotingException {
-        if (request.isOnewayRPC()) {
+        if (!Responses.isAwaited(request)) {
             client.invokeOneway(master, copy(request), WRITE_TIMEOUT_MS);
             free();
             return;
@@ -101,10 +103,8 @@ final class HeldRequest {
     /** {@code response} is null if RocketMQ's processor responds by itself. */
     void respond(RemotingCommand response) {
         free();
-        if (response != null && !request.isOnewayRPC()) {
-            response.setOpaque(request.getOpaque());
-            response.markResponseType();
-            context.channel().writeAndFlush(response);
+        if (response != null) {
+            Responses.send(context, request, response);
         }
     }
 

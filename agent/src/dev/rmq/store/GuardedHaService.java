@@ -1,6 +1,7 @@
 package dev.rmq.store;
 
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.store.CommitLog.GroupCommitRequest;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
@@ -9,10 +10,14 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.rocksdb.RocksDBException;
 
+import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -21,12 +26,16 @@ import java.util.function.Consumer;
  * <p>Since 5.4.0, RocketMQ stops waiting for a replica as soon as its connection closes. A master
  * that has been replaced then continues alone, and its messages are truncated later.
  */
-final class GuardedHaService extends AutoSwitchHAService {
+final class GuardedHaService extends AutoSwitchHAService implements Replication {
     private final Electable electable = new Electable();
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final MessageStoreConfig config;
     private final MetadataGate metadata;
+    private final DurableEpochFile epochFile;
+    private final Field epochCache =
+            ReplicationGuard.field(AutoSwitchHAService.class, "epochCache");
+    final ReplicatedTimers timers;
 
     /** A fence raises the setting at run time, but must not fail the sends that already wait. */
     private final int unfencedMinimum;
@@ -34,16 +43,34 @@ final class GuardedHaService extends AutoSwitchHAService {
     /** Unlike the broker's role, this is set before a new master closes its old connections. */
     private volatile boolean acceptsReplicas;
 
-    GuardedHaService(BrokerController broker, DefaultMessageStore store) {
+    GuardedHaService(BrokerController broker, DefaultMessageStore store)
+            throws ReflectiveOperationException {
         this.broker = broker;
         this.store = store;
         config = store.getMessageStoreConfig();
         unfencedMinimum = config.getMinInSyncReplicas();
+        epochFile = new DurableEpochFile(config.getStorePathEpochFile());
+        timers =
+                new ReplicatedTimers(
+                        broker.getRemotingServer().getDefaultProcessorPair().getObject1(),
+                        this::awaitReplication,
+                        broker.getTimerCheckpoint(),
+                        () -> broker.getTimerMessageStore().syncLastReadTimeMs());
         metadata =
                 new MetadataGate(
                         new MetadataCopy(broker),
                         task -> new Thread(task, "rmq-metadata").start(),
                         line -> System.out.println("rmq-agent: " + line));
+    }
+
+    @Override
+    public void init(DefaultMessageStore started) throws IOException {
+        super.init(started);
+        try {
+            epochFile.install((EpochFileCache) epochCache.get(this));
+        } catch (IllegalAccessException e) {
+            throw new IOException(e);
+        }
     }
 
     @Override
@@ -59,12 +86,14 @@ final class GuardedHaService extends AutoSwitchHAService {
     public boolean changeToMaster(int epoch) throws RocksDBException {
         acceptsReplicas = true;
         metadata.onElected();
+        timers.onElected();
         return super.changeToMaster(epoch);
     }
 
     @Override
     public boolean changeToSlave(String master, int epoch, Long brokerId) {
         acceptsReplicas = false;
+        timers.onDemoted();
         if (getHAClient() == null && epoch >= getLastEpoch()) {
             PromptHaClient.install(this, brokerId, metadata);
         }
@@ -198,7 +227,7 @@ final class GuardedHaService extends AutoSwitchHAService {
     /** Returns true if every electable replica has the present commit log within a second. */
     boolean awaitReplication() throws InterruptedException {
         long epoch = store.getStateMachineVersion();
-        long offset = store.getMaxPhyOffset();
+        long offset = endOfLog();
         for (int polls = 0; polls < 100 && isMaster(); polls++) {
             if (electable.isSafe(offset, brokersAt(offset), 1)) {
                 return isMaster() && store.getStateMachineVersion() == epoch;
@@ -208,8 +237,35 @@ final class GuardedHaService extends AutoSwitchHAService {
         return false;
     }
 
-    boolean isMaster() {
+    @Override
+    public CompletableFuture<Boolean> confirm(long epoch) {
+        GroupCommitRequest request =
+                new GroupCommitRequest(
+                        endOfLog(), config.getSlaveTimeout(), MixAll.ALL_ACK_IN_SYNC_STATE_SET);
+        putRequest(request);
+        getWaitNotifyObject().wakeupAll();
+        return request.future()
+                .thenApply(status -> status == PutMessageStatus.PUT_OK && epoch() == epoch);
+    }
+
+    @Override
+    public boolean isMaster() {
         return config.getBrokerRole() != BrokerRole.SLAVE;
+    }
+
+    @Override
+    public boolean lacksReplicas() {
+        return inSyncReplicasNums(0) < config.getMinInSyncReplicas();
+    }
+
+    @Override
+    public long epoch() {
+        return store.getStateMachineVersion();
+    }
+
+    /** With {@code transientStorePoolEnable}, the store's maximum offset omits recent writes. */
+    private long endOfLog() {
+        return store.getCommitLog().getMappedFileQueue().getMaxWrotePosition();
     }
 
     /** RocketMQ counts connections instead of replicas, and checks the minimum only on entry. */

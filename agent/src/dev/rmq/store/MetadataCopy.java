@@ -85,13 +85,20 @@ final class MetadataCopy implements MetadataGate.Copy {
     }
 
     private byte[] read(String master, int code) throws Exception {
-        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        return read(broker, master, RemotingCommand.createRequestCommand(code, null), TIMEOUT_MS);
+    }
+
+    /** Sends a request with the broker's own client, and returns the body of its response. */
+    static byte[] read(
+            BrokerController broker, String address, RemotingCommand request, int timeoutMillis)
+            throws Exception {
         RemotingCommand response =
                 broker.getBrokerOuterAPI()
                         .getRemotingClient()
-                        .invokeSync(master, request, TIMEOUT_MS);
+                        .invokeSync(address, request, timeoutMillis);
         if (response.getCode() != ResponseCode.SUCCESS) {
-            throw new IOException("request " + code + " failed with code " + response.getCode());
+            throw new IOException(
+                    "request " + request.getCode() + " failed with code " + response.getCode());
         }
         return response.getBody();
     }

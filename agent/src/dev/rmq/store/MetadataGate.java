@@ -77,6 +77,7 @@ final class MetadataGate {
             finish(true, "copied topics and offsets from " + master);
         } catch (LinkageError e) {
             // No retry can succeed on an incompatible RocketMQ, so it keeps its own behavior.
+            GuardStatus.onMetadataGateFailed();
             finish(true, UNPROTECTED + e);
         } catch (Exception | OutOfMemoryError e) {
             finish(false, "cannot copy topics and offsets from " + master + ": " + e);

@@ -2,18 +2,22 @@ package dev.rmq.store;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
-import org.apache.rocketmq.common.Pair;
+import org.apache.rocketmq.broker.processor.AckMessageProcessor;
 import org.apache.rocketmq.remoting.RemotingServer;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.CommitLog;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.FlushManager;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.apache.rocketmq.store.hook.PutMessageHook;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -36,23 +40,33 @@ final class ReplicationGuard {
         Field ofStore = field(DefaultMessageStore.class, "haService");
         Field ofReplicas = field(ReplicasManager.class, "haService");
         Field ofLog = field(CommitLog.class, "flushManager");
+        Field ofSchedule = field(BrokerController.class, "scheduleMessageService");
         GuardedHaService service = new GuardedHaService(broker, store);
         Object flush = failAfterDemotion(log.getFlushManager(), service);
         RouteKeeper routes = new RouteKeeper(broker, service);
+        ReplicatedSchedule schedule = new ReplicatedSchedule(broker, service::awaitReplication);
+        if (!schedule.load()) {
+            throw new IllegalStateException("cannot load the progress of the delay levels");
+        }
         RemotingServer server = broker.getRemotingServer();
-        RemotingServer fastServer = broker.getFastRemotingServer();
-        Pair<NettyRequestProcessor, ExecutorService> admin = server.getDefaultProcessorPair();
-        ReplicatedProgress progress =
-                new ReplicatedProgress(admin.getObject1(), service::awaitReplication);
+        ExecutorService adminExecutor = server.getDefaultProcessorPair().getObject2();
+        RetryProcessor retries =
+                new RetryProcessor(
+                        server.getProcessorPair(RequestCode.CONSUMER_SEND_MSG_BACK).getObject1(),
+                        service);
+        List<PutMessageHook> hooks = putMessageHooks(broker, service);
+        PowerLossCheck powerLoss = PowerLossCheck.of(broker);
 
-        for (int code : ReplicatedProgress.REQUESTS) {
-            server.registerProcessor(code, progress, admin.getObject2());
-            fastServer.registerProcessor(code, progress, admin.getObject2());
+        for (RemotingServer each : Arrays.asList(server, broker.getFastRemotingServer())) {
+            each.registerProcessor(
+                    RequestCode.GET_TIMER_CHECK_POINT, service.timers, adminExecutor);
+            retries.register(each);
         }
         broker.getBrokerOuterAPI().registerRPCHook(routes);
-        store.getPutMessageHookList().add(0, new TransactionCheckStop(service));
+        broker.getBrokerOuterAPI().registerRPCHook(powerLoss);
         // A later hook replaces the topic of a delayed message.
-        store.getPutMessageHookList().add(0, new ReplicatedRetries(store.getMessageStoreConfig()));
+        store.getPutMessageHookList().addAll(0, hooks);
+        ofSchedule.set(broker, schedule);
         ofReplicas.set(broker.getReplicasManager(), service);
         ofStore.set(store, service);
         ofLog.set(log, flush);
@@ -61,6 +75,33 @@ final class ReplicationGuard {
         Properties marker = new Properties();
         marker.setProperty("rmqReplicationGuard", "true");
         broker.getConfiguration().registerConfig(marker);
+    }
+
+    private static List<PutMessageHook> putMessageHooks(
+            BrokerController broker, Replication replication) {
+        MessageStore store = broker.getMessageStore();
+        return Arrays.asList(
+                new BackgroundWrites(
+                        "PopReviveService_",
+                        () -> isRevivalStopped(broker.getAckMessageProcessor()),
+                        store::putMessage,
+                        replication),
+                new BackgroundWrites(
+                        "TransactionalMessageCheckService",
+                        () ->
+                                !replication.isMaster()
+                                        || broker.getTransactionalMessageCheckService().isStopped(),
+                        store::putMessage,
+                        replication),
+                new ReplicatedRetries());
+    }
+
+    /** The revival commits its offset unless it is switched off, which a shutdown does not do. */
+    private static boolean isRevivalStopped(AckMessageProcessor revival) {
+        if (revival.getPopReviveServices()[0].isStopped()) {
+            revival.setPopReviveServiceStatus(false);
+        }
+        return !revival.isPopReviveServiceRunning();
     }
 
     /**

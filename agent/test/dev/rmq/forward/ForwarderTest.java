@@ -20,6 +20,7 @@ import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.netty.NettyServerConfig;
 import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -158,6 +159,28 @@ public class ForwarderTest implements LocalBroker {
         copy.addExtField(Relay.OFFSET_COPY, "true");
         copy.setBody(new byte[1]);
         assertEquals("old", client.invoke(old.address(), copy, 30_000).get().getRemark());
+    }
+
+    @Test
+    public void aGoClientGetsOnlyTheSuccessOfARetry() throws Exception {
+        forward();
+        successor.code = ResponseCode.SYSTEM_ERROR;
+        Future<RemotingCommand> failed = sendGoRetry();
+        while (successor.received.isEmpty() || forwarder.bytes.get() > 0) {
+            Thread.sleep(1);
+        }
+        successor.code = ResponseCode.SUCCESS;
+        assertEquals("successor", sendGoRetry().get().getRemark());
+        assertFalse(failed.isDone());
+    }
+
+    private Future<RemotingCommand> sendGoRetry() {
+        RemotingCommand request =
+                RemotingCommand.createRequestCommand(RequestCode.CONSUMER_SEND_MSG_BACK, null);
+        request.setLanguage(LanguageCode.GO);
+        request.addExtField("group", "billing");
+        request.setBody(new byte[1]);
+        return client.invoke(old.address(), request, 30_000);
     }
 
     @Test

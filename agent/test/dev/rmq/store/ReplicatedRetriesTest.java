@@ -4,28 +4,27 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.junit.Test;
 
 public class ReplicatedRetriesTest {
-    private final MessageStoreConfig config = new MessageStoreConfig();
-
-    private boolean waits(String threadName) throws InterruptedException {
+    private static boolean waits(String topic, String threadName) throws InterruptedException {
         MessageExt message = new MessageExt();
-        message.setTopic("orders");
+        message.setTopic(topic);
         message.setWaitStoreMsgOK(false);
-        ReplicatedRetries hook = new ReplicatedRetries(config);
-        Thread thread = new Thread(() -> hook.executeBeforePutMessage(message), threadName);
+        Thread thread =
+                new Thread(
+                        () -> new ReplicatedRetries().executeBeforePutMessage(message), threadName);
         thread.start();
         thread.join();
         return message.isWaitStoreMsgOK();
     }
 
     @Test
-    public void aDueMessageWaitsUnlessAFailureWouldDiscardIt() throws InterruptedException {
-        assertTrue(waits("ScheduleMessageTimerThread_1"));
-        assertFalse(waits("SendMessageThread_1"));
-        config.setEnableScheduleAsyncDeliver(true);
-        assertFalse(waits("ScheduleMessageTimerThread_1"));
+    public void aRetryWaitsUnlessItsWriterWaitsForIt() throws InterruptedException {
+        assertTrue(waits("%RETRY%billing", "SendMessageThread_1"));
+        assertTrue(waits("%DLQ%billing", "SendMessageThread_1"));
+        assertFalse(waits("orders", "SendMessageThread_1"));
+        assertFalse(waits("%RETRY%billing", "ScheduleMessageTimerThread_1"));
+        assertFalse(waits("%RETRY%billing", RetryProcessor.THREAD_PREFIX + 1));
     }
 }

@@ -1,0 +1,74 @@
+package dev.rmq.agent;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Lets a proxy pass on the transaction checks of a broker that advertises a host name.
+ *
+ * <p>The proxy looks up the check's sender by IP address, in a table of advertised addresses. It
+ * drops the check if that fails, and the broker discards the transaction after 15 checks.
+ */
+final class TransactionChecks implements InvocationHandler {
+    private final Object stock;
+
+    /** The broker names by advertised address. */
+    private final AtomicReference<?> brokers;
+
+    private TransactionChecks(Object stock) throws ReflectiveOperationException {
+        this.stock = stock;
+        brokers = (AtomicReference<?>) ProxyInternals.read(stock, "brokerAddrNameMapRef");
+    }
+
+    /** Wraps the transaction service that the proxy passes checks to. */
+    static void install(Object messagingProcessor) throws ReflectiveOperationException {
+        Method getRelay = messagingProcessor.getClass().getMethod("getProxyRelayService");
+        Object relay = getRelay.invoke(messagingProcessor);
+        Field target = ProxyInternals.field(relay.getClass(), "transactionService");
+        Class<?>[] types = {target.getType()};
+        InvocationHandler handler = new TransactionChecks(target.get(relay));
+        target.set(relay, Proxy.newProxyInstance(types[0].getClassLoader(), types, handler));
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        Map<?, ?> table = (Map<?, ?>) brokers.get();
+        if (method.getName().equals("addTransactionDataByBrokerAddr") && table != null) {
+            arguments[1] = advertisedAs((String) arguments[1], table.keySet());
+        }
+        try {
+            return method.invoke(stock, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Returns the advertised address that resolves to {@code IP:port}, or else that argument. */
+    static String advertisedAs(String address, Collection<?> advertised) {
+        if (advertised.contains(address)) {
+            return address;
+        }
+        for (Object each : advertised) {
+            String candidate = each.toString();
+            int colon = candidate.lastIndexOf(':');
+            try {
+                for (InetAddress ip : InetAddress.getAllByName(candidate.substring(0, colon))) {
+                    if (address.equals(ip.getHostAddress() + candidate.substring(colon))) {
+                        return candidate;
+                    }
+                }
+            } catch (UnknownHostException e) {
+                // That broker's Pod is gone, so it did not send the check.
+            }
+        }
+        return address;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.rmq.store;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
+
+import java.util.concurrent.Callable;
+
+/**
+ * Saves and publishes the progress of the delay levels only after the due messages are replicated.
+ *
+ * <p>Every master starts from the saved progress, so it skips no message that was truncated. The
+ * due messages themselves need not wait.
+ */
+final class ReplicatedSchedule extends ScheduleMessageService {
+    private final Callable<Boolean> awaitReplication;
+    private volatile String replicated;
+
+    ReplicatedSchedule(BrokerController broker, Callable<Boolean> awaitReplication) {
+        super(broker);
+        this.awaitReplication = awaitReplication;
+        replicated = super.encode(true);
+    }
+
+    /** Reads the saved progress, or the master's. */
+    @Override
+    public void decode(String progress) {
+        // RocketMQ would keep the levels that this progress does not list.
+        getOffsetTable().clear();
+        super.decode(progress);
+        replicated = super.encode(true);
+    }
+
+    @Override
+    public String encode(boolean isPretty) {
+        String current = super.encode(true);
+        try {
+            if (awaitReplication.call()) {
+                replicated = current;
+            }
+        } catch (Exception interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return replicated;
+    }
+}

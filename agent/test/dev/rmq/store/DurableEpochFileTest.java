@@ -1,0 +1,32 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+
+import org.apache.rocketmq.remoting.protocol.EpochEntry;
+import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+public class DurableEpochFileTest {
+    @Rule public final TemporaryFolder store = new TemporaryFolder();
+
+    @Test
+    public void theFileIsReplacedAndRocketMqReadsIt() throws Exception {
+        Path file = store.getRoot().toPath().resolve("epochFileCheckpoint");
+        EpochFileCache cache = new EpochFileCache(file.toString());
+        new DurableEpochFile(file.toString()).install(cache);
+        cache.appendEntry(new EpochEntry(1, 0));
+        Path first = Files.createLink(file.resolveSibling("first"), file);
+        cache.appendEntry(new EpochEntry(2, 500));
+        assertNotEquals(Files.size(first), Files.size(file));
+
+        EpochFileCache restarted = new EpochFileCache(file.toString());
+        restarted.initCacheFromFile();
+        assertEquals(500, restarted.getEntry(2).getStartOffset());
+    }
+}

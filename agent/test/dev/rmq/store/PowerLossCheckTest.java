@@ -1,0 +1,107 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+public class PowerLossCheckTest implements PowerLossCheck.Peers {
+    @Rule public final TemporaryFolder store = new TemporaryFolder();
+
+    /** Each in-sync peer's name is its state. Null if the controller does not respond. */
+    private List<String> peers;
+
+    private long now;
+    private Path abort;
+
+    @Before
+    public void crash() throws IOException {
+        assertTrue(registers(start("first boot"), "ahead"));
+        abort = store.newFile("abort").toPath();
+    }
+
+    @Override
+    public List<String> inSync(String controller) throws IOException {
+        if (peers == null) {
+            throw new IOException("no leader");
+        }
+        return peers;
+    }
+
+    @Override
+    public boolean isAhead(String broker) throws IOException {
+        if (broker.equals("down")) {
+            throw new IOException("no response");
+        }
+        return broker.equals("ahead");
+    }
+
+    private PowerLossCheck start(String bootId) {
+        return new PowerLossCheck(store.getRoot().toPath(), bootId, this, () -> now);
+    }
+
+    private boolean registers(PowerLossCheck check, String... inSync) {
+        peers = inSync == null ? null : Arrays.asList(inSync);
+        now += PowerLossCheck.RETRY_MS;
+        try {
+            int code = RequestCode.CONTROLLER_REGISTER_BROKER;
+            check.doBeforeRequest("controller", RemotingCommand.createRequestCommand(code, null));
+            return true;
+        } catch (IllegalStateException waiting) {
+            return false;
+        }
+    }
+
+    @Test
+    public void aKilledProcessLosesNothing() {
+        assertTrue(registers(start("first boot"), "ahead"));
+    }
+
+    @Test
+    public void aCleanShutdownLosesNothing() throws IOException {
+        Files.delete(abort);
+        assertTrue(registers(start("second boot"), "ahead"));
+    }
+
+    @Test
+    public void afterAPowerLossNoInSyncBrokerMayHaveMore() {
+        PowerLossCheck check = start("second boot");
+        assertFalse(registers(check, (String[]) null));
+        assertFalse(registers(check, "equal", "ahead"));
+        assertFalse(registers(check, "equal", "down"));
+        assertTrue(registers(check, "equal", "equal"));
+        assertTrue(registers(start("second boot"), "ahead"));
+    }
+
+    @Test
+    public void anUnknownBootIdCountsAsAReboot() {
+        assertTrue(registers(start("")));
+        assertFalse(registers(start(""), "ahead"));
+    }
+
+    @Test
+    public void aCleanRestartDoesNotEndTheWait() throws IOException {
+        assertFalse(registers(start("second boot"), "ahead"));
+        Files.delete(abort);
+        assertFalse(registers(start("second boot"), "ahead"));
+    }
+
+    @Test
+    public void onlyTheWaitForAnUnreachableBrokerEnds() {
+        PowerLossCheck check = start("second boot");
+        now += PowerLossCheck.MAX_WAIT_MS;
+        assertFalse(registers(check, "down", "ahead"));
+        assertTrue(registers(check, "down", "equal"));
+    }
+}
