@@ -99,6 +99,8 @@ pub(crate) enum AssumptionKind {
     DledgerFlush,
     /// The flush mode of the brokers is unknown, and is assumed to be asynchronous.
     UnknownFlush,
+    /// No Go remoting consumer fails a message during a failover. Only the replication guard protects its retry.
+    NoGoRetries,
     /// The scheduler has honoured the preferred anti-affinity of the listed name server workloads.
     NameServersSpread,
     /// The scheduler has honoured the preferred anti-affinity of the listed proxy workloads.

@@ -7,7 +7,8 @@ use super::evaluation::evaluate_worst_case;
 use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable_pods};
 use super::{Assessment, Assumption, AssumptionKind, Failure, Messages, NodeStatus, Outcome, Reason, Status, pause};
 use crate::analysis::lint::rules;
-use crate::cluster::model::{Known, Model, PodGroup};
+use crate::cluster::agent::GUARD_MARKER;
+use crate::cluster::model::{Brokers, Known, Model, ModelSource, PodGroup};
 use crate::cluster::{Cluster, ExternalAddress, Role, naming};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostics, Severity};
@@ -373,8 +374,19 @@ impl Setup {
                 FlushMode::Unknown => AssumptionKind::UnknownFlush,
             };
             push_unique(&mut state, Assumption::new(premise));
+            if brokers.has_mode(Mode::Dledger) || brokers.has_mode(Mode::Controller) && !self.has_guard(brokers) {
+                push_unique(&mut state, Assumption::new(AssumptionKind::NoGoRetries));
+            }
         }
         state
+    }
+
+    /// Returns true if these brokers in controller mode are set up to load the replication guard.
+    fn has_guard(&self, brokers: &Brokers) -> bool {
+        if self.model.road == ModelSource::Values {
+            return !self.risks.contains(&rules::agent_disabled::CODE);
+        }
+        brokers.config.iter().flatten().any(|entry| (entry.key.as_str(), entry.value.as_str()) == GUARD_MARKER)
     }
 
     /// Returns the failed Pods that stay Pending, because the only nodes that fit them are cordoned. `names` lists the

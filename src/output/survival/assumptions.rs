@@ -77,6 +77,11 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "`flushDiskType` could not be determined, so `ASYNC_FLUSH` is assumed.",
             "无法确定 `flushDiskType`，按 `ASYNC_FLUSH` 处理。",
         ),
+        AssumptionKind::NoGoRetries => Localized(
+            "No consumer with rocketmq-client-go 2.1.2 fails a message during the failover. That client loses the \
+             retry if the former master rejects it.",
+            "故障切换期间，使用 rocketmq-client-go 2.1.2 的消费者没有消费失败的消息。原主 Broker 拒绝重试请求时，该客户端会丢失这条消息。",
+        ),
         AssumptionKind::NameServersSpread => Localized(
             "Anti-affinity is only preferred for {}. If all name servers share a failed node, route lookups fail.",
             "{} 的反亲和性只是软性要求。如果所有 NameServer 都在故障节点上，客户端将无法查询路由。",

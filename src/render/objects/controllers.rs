@@ -59,6 +59,9 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 /// A new leader has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters.
 /// Otherwise it would replace a healthy master, and messages that the old master still accepts would be lost (observed
 /// on 5.5.0).
+///
+/// Controllers never close a connection to a peer whose node has lost power, so they would not reach its new address
+/// for 15 minutes. Small socket buffers make writes to such a connection block, and it is then closed as idle.
 pub(super) fn config_files(
     cluster: &Cluster,
     controllers: &Controllers,
@@ -76,6 +79,8 @@ pub(super) fn config_files(
             ("controllerDLegerPeers", &controllers.peers),
             ("controllerDLegerSelfId", &id),
             ("controllerStorePath", &format!("{}/controller", naming::STORE_DIR)),
+            ("clientChannelMaxIdleTimeSeconds", "10"),
+            ("clientSocketSndBufSize", "4096"),
             ("scanInactiveMasterInterval", "30000"),
             ("scanNotActiveBrokerInterval", "1000"),
         ];

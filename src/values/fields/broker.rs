@@ -188,8 +188,8 @@ section! {
          address.",
         "副本仍使用原主 Broker 的地址而无法复制时，是否由 coordinator 重启它。";
     "masters" masters: bool = Kind::Switch(true),
-        "Whether the coordinator fences a stale master, which missed its demotion. A fenced master rejects sends.",
-        "已被替换的主 Broker 没有收到降级通知时，是否由 coordinator 隔离它，使其拒绝写入。";
+        "Whether the coordinator demotes a stale master, which missed the controllers' notification.",
+        "已被替换的主 Broker 没有收到降级通知时，是否由 coordinator 将其降级。";
     "epochs" epochs: bool = Kind::Switch(true),
         "Whether the coordinator restarts brokers with inconsistent epochs. These occur after all brokers and \
          controllers stop at once, or the controllers lose their data.",

@@ -34,6 +34,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n1-rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n2-rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n0
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -48,6 +50,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n1-rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n2-rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n1
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -62,6 +66,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n1-rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9878;n2-rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n2
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -179,7 +185,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: e3696444dbcfca58767466d3262164af
+        rmq.dev/config-checksum: df44f8dded8521c3012b177baecabab6
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -372,7 +378,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f5f9b3a484e1ca61821dfbe90e8915e8d020d91e335d1c84e3beaaa4c78389aa
+  # SHA-256: "1ca9f475413cc296ea75d39410e105e95795554802e58cbdda9d846a71df2414"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -272,6 +272,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n0
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -390,7 +392,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "7ba8f7344af6708daf85da2c92259b5a"
+        rmq.dev/config-checksum: "52db0ee85091da8460d5c7218a8d87fb"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -567,7 +569,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f5f9b3a484e1ca61821dfbe90e8915e8d020d91e335d1c84e3beaaa4c78389aa
+  # SHA-256: "1ca9f475413cc296ea75d39410e105e95795554802e58cbdda9d846a71df2414"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -271,7 +271,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f5f9b3a484e1ca61821dfbe90e8915e8d020d91e335d1c84e3beaaa4c78389aa
+  # SHA-256: "1ca9f475413cc296ea75d39410e105e95795554802e58cbdda9d846a71df2414"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -282,6 +282,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n0
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -292,6 +294,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n1
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -302,6 +306,8 @@ data:
     controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
     controllerDLegerSelfId=n2
     controllerStorePath=/home/rocketmq/store/controller
+    clientChannelMaxIdleTimeSeconds=10
+    clientSocketSndBufSize=4096
     scanInactiveMasterInterval=30000
     scanNotActiveBrokerInterval=1000
     metricsExporterType=PROM
@@ -420,7 +426,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "5ed867ea7cced8fce06437cfc5e7aaf3"
+        rmq.dev/config-checksum: "01a091b7daa6b4f76d3b10b1fd5e9a3e"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -616,7 +622,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f5f9b3a484e1ca61821dfbe90e8915e8d020d91e335d1c84e3beaaa4c78389aa
+  # SHA-256: "1ca9f475413cc296ea75d39410e105e95795554802e58cbdda9d846a71df2414"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -362,6 +362,15 @@ fn assess_coordination_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
             harmful(Severity::Loss, msg!("An out-of-sync replica can become master, which loses acknowledged messages"))
         }
         "enableElectUncleanMaster" => Verdict::Harmless("it protects the data"),
+        // Controllers send little to each other, and reconnect on demand.
+        "clientChannelMaxIdleTimeSeconds" => harmless_if(
+            setting.new_number().is_some_and(|seconds| (10..=120).contains(&seconds)),
+            "it only affects when an unused connection is closed",
+        ),
+        "clientSocketSndBufSize" => harmless_if(
+            setting.new_number().is_some_and(|bytes| bytes == 0 || bytes >= 4096),
+            "it only affects when a dead connection is closed",
+        ),
         "electMasterMaxRetryCount" => harmless_if(setting.is_increased(), "a higher value is less restrictive"),
         "enableTopicList" | "enableAllTopicList" => setting.harmful_if_disabled(
             Severity::Clients,

@@ -1,5 +1,7 @@
 //! What a cluster gives up with `agent.enabled: false`.
 
+use std::net::IpAddr;
+
 use super::{ModelCheck, Rule};
 use crate::analysis::lint::shared::memory::memory_limit;
 use crate::cluster::Cluster;
@@ -41,6 +43,7 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
     let mut risks = Vec::new();
     if *cluster.mode == Mode::Controller {
         risks.push(msg!("a failover can lose acknowledged messages and retries"));
+        risks.push(msg!("gRPC consumers lose retries while too few replicas are in sync"));
         risks.push(msg!("restarts and node failures pause producers for longer"));
     }
     if cluster.has_master_and_replicas() && cluster.version.is_v5() {
@@ -48,6 +51,14 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
             risks.push(msg!("replicas get no consumer offsets, so consumers can receive all messages again"));
         }
         risks.push(msg!("a replica is ready before it replicates"));
+    }
+    let advertises_names = cluster
+        .groups
+        .iter()
+        .flat_map(|group| &group.members)
+        .any(|member| member.advertised.parse::<IpAddr>().is_err());
+    if cluster.proxies.is_some() && advertises_names {
+        risks.push(msg!("proxies drop transaction checks, so open transactions are discarded"));
     }
     if !cluster.name_servers.joined.is_empty() {
         risks.push(msg!("brokers start even if the joined cluster uses their name"));
