@@ -118,6 +118,8 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
+        "java8Home": if is_needed("java-8") { Some(nodes::fetch_jdk_8()?) } else { None },
+        "grpcMixture": if is_needed("grpc-mixture") { Some(rocketmq::build_grpc_mixture()?) } else { None },
         "rocketmq": server_jars,
         "driver": test_clients,
         "clients": if is_needed("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },

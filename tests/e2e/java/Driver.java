@@ -23,8 +23,11 @@ import java.util.concurrent.Executors;
  * ID consume TOPIC GROUP start|hang|stop          reads as a push consumer, or hangs after the first messages
  * ID consume-fixed-id TOPIC GROUP                 consumes with a client ID that is the same in every driver
  * ID drain TOPIC PATIENCE_S                       reads every queue from its first to its last message
+ * ID load TOPIC SECONDS                           sends at the highest rate, and reports the rates
  * ID mixture start KIND,KIND PAUSE_MS             sends messages of these kinds and reads them, until stopped
- * ID mixture stop PATIENCE_S                      ends that, when everything was read
+ * ID mixture dead-letters TOPIC                   reads the dead letters of the topic's consumer group
+ * ID mixture stop                                 stops sending
+ * ID mixture close                                stops reading
  * ID status
  * ID quit
  * </pre>
@@ -41,7 +44,7 @@ public final class Driver {
     private final Map<String, Consumption> consumptions = new ConcurrentHashMap<>();
     private final Mixture mixture;
 
-    private Driver(Clients clients, PrintStream answers) {
+    private Driver(Clients clients, PrintStream answers) throws IOException {
         this.clients = clients;
         this.answers = answers;
         this.mixture = new Mixture(clients);
@@ -106,10 +109,14 @@ public final class Driver {
                 return words[4].equals("stop") ? stopConsuming(words[2], words[3]) : consume(words);
             case "consume-fixed-id 2":
                 return FixedIdConsumer.start(clients, words[2], words[3]);
+            case "load 2":
+                return new Load(words[2]).run(clients, Integer.parseInt(words[3]));
             case "drain 2":
                 return new Drain(clients, words[2], Integer.parseInt(words[3])).run();
+            case "mixture 1":
+                return words[2].equals("stop") ? mixture.stop() : mixture.close();
             case "mixture 2":
-                return mixture.stop(1000 * Long.parseLong(words[3]));
+                return mixture.readDeadLetters(words[3]);
             case "mixture 3":
                 return mixture.start(words[3].split(","), Long.parseLong(words[4]));
             case "status 0":

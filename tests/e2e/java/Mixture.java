@@ -1,5 +1,6 @@
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyContext;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
@@ -12,206 +13,158 @@ import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.client.utils.MessageUtil;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageExt;
 
-import java.time.LocalTime;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Messages of every kind, each on a topic of its name, from senders that live through a whole
- * change to readers that do.
+ * change to readers that do. A {@link History} records them.
  *
- * <p>What is `retried` fails when it is read for the first time. What is `ordered` has four keys,
- * each of which keeps its order. A `delayed` message has a delay level. A `timer` message has a
- * delay in milliseconds, which needs RocketMQ 5. `lite-pull` is read by a lite pull consumer. A
- * `request` is acknowledged when its reply arrives.
+ * <p>What is `retried` fails when it is read for the first time, and what is `dead-lettered` always
+ * fails. What is `ordered` has four keys, each of which keeps its order. A `delayed` message has a
+ * delay level. A `timer` message has a delay in milliseconds, which needs RocketMQ 5. `lite-pull`
+ * is read by a lite pull consumer. A `request` is acknowledged when its reply arrives.
  */
 final class Mixture {
-    private static final String GROUP = "mixture-";
-
-    /** A new consumer gets its queues within this time. Earlier delays are not measured. */
-    private static final long WARM_UP_MS = 45_000;
-
-    private static final int KEYS = 4;
-
     /** Five seconds. */
     private static final int DELAY_LEVEL = 2;
 
-    private static final String TIMER_DELAY_MS = "5000";
-
     private final Clients clients;
-    private final List<Thread> threads = new ArrayList<>();
+    private final PrintStream out;
+    private final List<History> histories = new ArrayList<>();
     private final List<Runnable> consumerShutdowns = new ArrayList<>();
-    private final Map<String, Kind> kinds = new LinkedHashMap<>();
-    private volatile boolean isStopped;
 
-    /** What came of the messages of one kind. */
-    private static final class Kind {
-        final AtomicLong next = new AtomicLong();
-        final Map<String, Boolean> acknowledged = new ConcurrentHashMap<>();
-        final Map<String, Integer> received = new ConcurrentHashMap<>();
-        final Map<String, Long> lastOfKey = new ConcurrentHashMap<>();
-        final Map<String, Integer> errors = new TreeMap<>();
-        final AtomicLong disordered = new AtomicLong();
-        final AtomicLong longestDelayMs = new AtomicLong();
-        final long startedMs = System.currentTimeMillis();
-        volatile long lastMs = startedMs;
-        volatile long longestMs;
-
-        synchronized void record(SendResult result, String... ids) {
-            if (result.getSendStatus() != SendStatus.SEND_OK) {
-                fail(new IllegalStateException(result.getSendStatus().name()));
-                return;
-            }
-            long now = System.currentTimeMillis();
-            if (!acknowledged.isEmpty()) {
-                longestMs = Math.max(longestMs, now - lastMs);
-            }
-            lastMs = now;
-            for (String id : ids) {
-                acknowledged.put(id, true);
-            }
-        }
-
-        void fail(Throwable error) {
-            System.err.println(LocalTime.now() + " failed send: " + Failure.text(error));
-            synchronized (errors) {
-                errors.merge(Failure.text(error), 1, Integer::sum);
-            }
-        }
-    }
-
-    Mixture(Clients clients) {
+    Mixture(Clients clients) throws IOException {
         this.clients = clients;
+        out =
+                new PrintStream(
+                        new FileOutputStream(
+                                clients.settings().folder().resolve("history.tsv").toFile()));
     }
 
-    Map<String, Object> start(String[] names, long pauseMs) throws Exception {
-        int running = threads.size();
-        for (String name : names) {
-            Kind kind = new Kind();
-            kinds.put(name, kind);
-            DefaultMQProducer producer = producer(name);
+    Map<String, Object> start(String[] topics, long pauseMs) throws Exception {
+        List<Runnable> starts = new ArrayList<>();
+        for (String topic : topics) {
+            History history = new History(out, topic);
+            histories.add(history);
+            DefaultMQProducer producer = producer(history);
             consumerShutdowns.add(
-                    name.equals("lite-pull")
-                            ? poll(name, kind)::shutdown
-                            : read(name, kind, producer)::shutdown);
-            Thread thread =
-                    new Thread(() -> sendAll(producer, name, kind, pauseMs), "mixture-" + name);
-            thread.setDaemon(true);
-            threads.add(thread);
+                    history.is("lite-pull")
+                            ? poll(history)::shutdown
+                            : read(history, producer)::shutdown);
+            starts.add(
+                    () -> history.startSending(number -> send(producer, history, number), pauseMs));
         }
-        threads.subList(running, threads.size()).forEach(Thread::start);
-        return report();
+        starts.forEach(Runnable::run);
+        return Map.of();
     }
 
-    private DefaultMQProducer producer(String name) throws Exception {
-        if (!name.equals("transactional")) {
-            return clients.started(new DefaultMQProducer(GROUP + name, clients.signature()));
+    private DefaultMQProducer producer(History history) throws Exception {
+        if (!history.is("transactional")) {
+            return clients.started(new DefaultMQProducer(history.group, clients.signature()));
         }
         TransactionMQProducer producer =
-                new TransactionMQProducer(GROUP + name, clients.signature());
+                new TransactionMQProducer(history.group, clients.signature());
         producer.setTransactionListener(
                 new TransactionListener() {
                     @Override
                     public LocalTransactionState executeLocalTransaction(
                             Message message, Object argument) {
-                        // The broker must ask for every tenth.
-                        return id(message).endsWith("0")
+                        return History.awaitsCheck(number(message))
                                 ? LocalTransactionState.UNKNOW
-                                : LocalTransactionState.COMMIT_MESSAGE;
+                                : outcome(message);
                     }
 
                     @Override
                     public LocalTransactionState checkLocalTransaction(MessageExt message) {
-                        return LocalTransactionState.COMMIT_MESSAGE;
+                        return outcome(message);
                     }
                 });
         return clients.started(producer);
     }
 
-    private void sendAll(DefaultMQProducer producer, String name, Kind kind, long pauseMs) {
-        while (!isStopped) {
-            long number = kind.next.incrementAndGet();
-            String id = number % KEYS + " " + number;
-            try {
-                Message message = Payload.message(name, id);
-                if (name.equals("async")) {
-                    producer.send(message, new Callback(kind, id));
-                } else if (name.equals("batch")) {
-                    String second = "second " + number;
-                    kind.record(
-                            producer.send(List.of(message, Payload.message(name, second))),
-                            id,
-                            second);
-                } else {
-                    kind.record(send(producer, name, message, number), id);
-                }
-            } catch (Exception error) {
-                kind.fail(error);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
-        }
+    private static LocalTransactionState outcome(Message message) {
+        return History.commits(number(message))
+                ? LocalTransactionState.COMMIT_MESSAGE
+                : LocalTransactionState.ROLLBACK_MESSAGE;
     }
 
-    private record Callback(Kind kind, String id) implements SendCallback {
+    private record Callback(History history, long number, long sentMs) implements SendCallback {
         @Override
         public void onSuccess(SendResult result) {
-            kind.record(result, id);
+            if (result.getSendStatus() == SendStatus.SEND_OK) {
+                history.acknowledged(number, sentMs);
+            } else {
+                onException(new IllegalStateException(result.getSendStatus().name()));
+            }
         }
 
         @Override
         public void onException(Throwable error) {
-            kind.fail(error);
+            history.failed(number, error);
         }
     }
 
-    private static SendResult send(
-            DefaultMQProducer producer, String name, Message message, long number)
+    private static void send(DefaultMQProducer producer, History history, long number)
             throws Exception {
-        switch (name) {
-            case "ordered":
-                return producer.send(
-                        message,
-                        (queues, of, key) -> queues.get((int) ((long) key % KEYS) % queues.size()),
-                        number);
-            case "transactional":
-                return producer.sendMessageInTransaction(message, null);
-            case "request":
+        Message message = Payload.message(history.topic, Long.toString(number));
+        Callback callback = new Callback(history, number, System.currentTimeMillis());
+        switch (history.topic) {
+            case "async" -> producer.send(message, callback);
+            case "batch" -> {
+                long second = history.nextNumber();
+                Message next = Payload.message(history.topic, Long.toString(second));
+                SendResult result = producer.send(List.of(message, next));
+                callback.onSuccess(result);
+                new Callback(history, second, callback.sentMs).onSuccess(result);
+            }
+            case "ordered" -> {
+                int key = (int) (number % History.ORDER_KEYS);
+                callback.onSuccess(
+                        producer.send(
+                                message, (queues, of, none) -> queues.get(key % queues.size()), 0));
+            }
+            case "transactional" ->
+                    callback.onSuccess(producer.sendMessageInTransaction(message, null));
+            case "request" -> {
                 producer.request(message, 3000);
-                return new SendResult(SendStatus.SEND_OK, null, null, null, 0);
-            case "delayed":
+                history.acknowledged(number, callback.sentMs);
+            }
+            case "delayed" -> {
                 message.setDelayTimeLevel(DELAY_LEVEL);
-                return producer.send(message);
-            case "timer":
+                callback.onSuccess(producer.send(message));
+            }
+            case "timer" -> {
                 // The 4.9 client has no setter for this property.
-                MessageAccessor.putProperty(message, "TIMER_DELAY_MS", TIMER_DELAY_MS);
-                return producer.send(message);
-            default:
-                return producer.send(message);
+                MessageAccessor.putProperty(message, "TIMER_DELAY_MS", "" + History.DELAY_MS);
+                callback.onSuccess(producer.send(message));
+            }
+            default -> callback.onSuccess(producer.send(message));
         }
     }
 
-    private DefaultLitePullConsumer poll(String name, Kind kind) throws Exception {
-        DefaultLitePullConsumer consumer = clients.litePullConsumer(GROUP + name);
+    private DefaultLitePullConsumer poll(History history) throws Exception {
+        DefaultLitePullConsumer consumer = clients.litePullConsumer(history.group);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(name, "*");
+        consumer.subscribe(history.topic, "*");
         consumer.start();
         Thread thread =
                 new Thread(
                         () -> {
                             while (consumer.isRunning()) {
-                                consumer.poll(200).forEach(message -> receive(kind, message));
+                                consumer.poll(200).forEach(message -> consume(history, message));
                             }
                         });
         thread.setDaemon(true);
@@ -219,127 +172,89 @@ final class Mixture {
         return consumer;
     }
 
-    private DefaultMQPushConsumer read(String name, Kind kind, DefaultMQProducer replier)
-            throws Exception {
-        DefaultMQPushConsumer consumer = clients.pushConsumer(GROUP + name);
+    private DefaultMQPushConsumer subscribe(String group, String topic) throws Exception {
+        DefaultMQPushConsumer consumer = clients.pushConsumer(group);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(name, "*");
-        if (name.equals("ordered")) {
+        consumer.subscribe(topic, "*");
+        return consumer;
+    }
+
+    private DefaultMQPushConsumer read(History history, DefaultMQProducer replier)
+            throws Exception {
+        DefaultMQPushConsumer consumer = subscribe(history.group, history.topic);
+        if (history.is("ordered")) {
             consumer.registerMessageListener(
                     (MessageListenerOrderly)
                             (messages, context) -> {
-                                messages.forEach(message -> receive(kind, message));
+                                messages.forEach(message -> consume(history, message));
                                 return ConsumeOrderlyStatus.SUCCESS;
                             });
         } else {
             consumer.registerMessageListener(
                     (MessageListenerConcurrently)
-                            (messages, context) -> {
-                                if (name.equals("request")) {
-                                    try {
-                                        replier.send(
-                                                MessageUtil.createReplyMessage(
-                                                        messages.get(0), new byte[1]));
-                                    } catch (Exception error) {
-                                        return ConsumeConcurrentlyStatus.RECONSUME_LATER;
-                                    }
-                                }
-                                if (name.equals("retried")
-                                        && messages.get(0).getReconsumeTimes() == 0) {
-                                    // The failure takes time, so that some retries are sent after a
-                                    // fault has begun.
-                                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-                                    return ConsumeConcurrentlyStatus.RECONSUME_LATER;
-                                }
-                                messages.forEach(message -> receive(kind, message));
-                                return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
-                            });
+                            (messages, context) ->
+                                    handle(history, messages.get(0), context, replier)
+                                            ? ConsumeConcurrentlyStatus.CONSUME_SUCCESS
+                                            : ConsumeConcurrentlyStatus.RECONSUME_LATER);
         }
         consumer.start();
         return consumer;
     }
 
-    private static String id(Message message) {
-        return message.getKeys();
-    }
-
-    /**
-     * The keys of a message are parted by blanks: the first is what keeps its order, the second its
-     * number.
-     */
-    private static void receive(Kind kind, MessageExt message) {
-        String id = id(message);
-        if (kind.received.merge(id, 1, Integer::sum) == 1) {
-            String[] parts = id.split(" ");
-            long number = Long.parseLong(parts[1]);
-            if (kind.lastOfKey.merge(parts[0], number, Math::max) > number) {
-                kind.disordered.incrementAndGet();
+    private static boolean handle(
+            History history,
+            MessageExt message,
+            ConsumeConcurrentlyContext context,
+            DefaultMQProducer replier) {
+        if (history.is("request")) {
+            try {
+                replier.send(MessageUtil.createReplyMessage(message, new byte[1]));
+            } catch (Exception error) {
+                return false;
             }
-            measureDelay(kind, message);
         }
+        if (consume(history, message)) {
+            return true;
+        }
+        if (history.is("dead-lettered")) {
+            context.setDelayLevelWhenNextConsume(-1);
+        }
+        // The failure takes time, so that some retries are sent after a fault has begun.
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(History.FAILURE_MS));
+        return false;
     }
 
-    /**
-     * Measures from the start of the send. Retries and checked transactions are late on purpose.
-     */
-    private static void measureDelay(Kind kind, MessageExt message) {
-        String name = message.getTopic();
-        boolean isChecked = name.equals("transactional") && id(message).endsWith("0");
-        long dueMs =
-                message.getBornTimestamp()
-                        + (name.equals("delayed") || name.equals("timer") ? 5000 : 0);
-        long delayMs = System.currentTimeMillis() - dueMs;
-        if (!isChecked
-                && message.getReconsumeTimes() == 0
-                && dueMs - kind.startedMs > WARM_UP_MS
-                && kind.longestDelayMs.getAndAccumulate(delayMs, Math::max) < delayMs) {
-            System.err.println(LocalTime.now() + " " + name + ": longest delay in ms: " + delayMs);
-        }
+    /** Reads the dead letters of a topic's consumer, which may be another program. */
+    Map<String, Object> readDeadLetters(String topic) throws Exception {
+        History history = new History(out, topic);
+        DefaultMQPushConsumer consumer =
+                subscribe(history.group + "-reader", MixAll.getDLQTopic(history.group));
+        consumer.registerMessageListener(
+                (MessageListenerConcurrently)
+                        (messages, context) -> {
+                            messages.forEach(message -> history.deadLettered(number(message)));
+                            return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
+                        });
+        consumer.start();
+        consumerShutdowns.add(consumer::shutdown);
+        return Map.of();
     }
 
-    /** Ends the sending, and waits until everything was read that was acknowledged. */
-    Map<String, Object> stop(long patienceMs) throws InterruptedException {
-        isStopped = true;
-        for (Thread thread : threads) {
-            thread.join(patienceMs);
-        }
-        long end = System.currentTimeMillis() + patienceMs;
-        while (kinds.values().stream().anyMatch(kind -> lost(kind) > 0)
-                && System.currentTimeMillis() < end) {
-            Thread.sleep(200);
-        }
+    private static long number(Message message) {
+        return Long.parseLong(message.getKeys().trim());
+    }
+
+    private static boolean consume(History history, MessageExt message) {
+        return history.consume(number(message), message.getReconsumeTimes() == 0);
+    }
+
+    Map<String, Object> stop() {
+        histories.forEach(History::stopSending);
+        return Map.of();
+    }
+
+    Map<String, Object> close() {
         consumerShutdowns.forEach(Runnable::run);
-        return report();
-    }
-
-    private static long lost(Kind kind) {
-        return kind.acknowledged.keySet().stream()
-                .filter(id -> !kind.received.containsKey(id))
-                .count();
-    }
-
-    Map<String, Object> report() {
-        Map<String, Object> all = new LinkedHashMap<>();
-        kinds.forEach(
-                (name, kind) -> {
-                    Map<String, Object> report = new LinkedHashMap<>();
-                    report.put("acknowledged", kind.acknowledged.size());
-                    report.put("lost", lost(kind));
-                    report.put(
-                            "twice",
-                            kind.received.values().stream().filter(times -> times > 1).count());
-                    report.put("disordered", kind.disordered.get());
-                    report.put("delayMs", kind.longestDelayMs.get());
-                    report.put(
-                            "longestMs",
-                            Math.max(
-                                    kind.longestMs,
-                                    isStopped ? 0 : System.currentTimeMillis() - kind.lastMs));
-                    synchronized (kind.errors) {
-                        report.put("errors", new TreeMap<>(kind.errors));
-                    }
-                    all.put(name, report);
-                });
-        return Map.of("kinds", all);
+        return Map.of();
     }
 }

@@ -6,9 +6,9 @@
 //! and the nodes, simulated ([`kubelet`]) or real ([`node`]). A [`scenario`] applies a [`release`], injects faults, and
 //! checks the result through [`rocketmq`]. [`report`] prints the outcomes.
 
+mod client_program;
 mod control_plane;
 mod deadline;
-mod go_producer;
 mod helm;
 mod kubelet;
 mod manifest;
@@ -73,7 +73,7 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
         None => {
             // Build the Go producers now: inside the sandbox, there is no network from which to download Go modules.
             if scenarios.iter().any(|scenario| scenario.tools.contains(&Tool::GoProducers)) {
-                go_producer::build(&tools::Tools::from_environment()?)?;
+                client_program::build_go(&tools::Tools::from_environment()?)?;
             }
             return sandbox::enter(args);
         }

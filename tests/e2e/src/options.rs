@@ -8,7 +8,7 @@ use crate::node::NodeMode;
 
 /// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
 const USAGE_FLAGS: &str =
-    "[--all] [--real] [--shard I/N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
+    "[--all] [--real] [--shard I/N] [--seed N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
 /// The parsed command line.
@@ -71,6 +71,8 @@ pub struct ScenarioInputs {
     pub change: Option<[PathBuf; 2]>,
     /// What the `change` scenario does if the API server rejects the update of a StatefulSet.
     pub on_rejection: OnRejection,
+    /// The seed of the `chaos` scenarios.
+    pub seed: Option<u64>,
 }
 
 /// What to do if the API server rejects the update of a StatefulSet.
@@ -96,6 +98,10 @@ impl Options {
                 "--shard" => {
                     let shard = arguments.next().and_then(|text| Shard::parse(text));
                     options.shard = Some(shard.context("--shard takes I/N, with I from 1 to N")?);
+                }
+                "--seed" => {
+                    let seed = arguments.next().and_then(|text| text.parse().ok());
+                    options.inputs.seed = Some(seed.context("--seed takes a whole number")?);
                 }
                 "--keep" => options.keep = true,
                 "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,

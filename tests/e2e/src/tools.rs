@@ -32,6 +32,10 @@ pub struct Tools {
     pub helm: Option<HelmTools>,
     /// The JDK directory, which contains `bin/java`.
     pub java_home: PathBuf,
+    /// The JDK 8 directory, if a scenario needs it. All servers on simulated nodes then use it.
+    pub java_8_home: Option<PathBuf>,
+    /// The compiled tests/e2e/java/grpc, if a scenario needs it.
+    pub grpc_mixture: Option<SampleClient>,
     /// The server jars by RocketMQ version: the equivalent of the image's `lib` directory.
     pub rocketmq: BTreeMap<String, PathBuf>,
     /// The compiled classes of the Java test client, by RocketMQ version.
@@ -49,6 +53,10 @@ pub enum Tool {
     Clients,
     /// The Go test producers in tests/e2e/go.
     GoProducers,
+    /// The Java gRPC client in tests/e2e/java/grpc.
+    GrpcMixture,
+    /// Java 8 for the servers on simulated nodes, as in the official image.
+    Java8,
     Prometheus,
     /// Real nodes instead of simulated ones.
     RealNodes,
@@ -62,6 +70,8 @@ impl fmt::Display for Tool {
             Self::Helm => out.write_str("helm"),
             Self::Clients => out.write_str("clients"),
             Self::GoProducers => out.write_str("go-producers"),
+            Self::GrpcMixture => out.write_str("grpc-mixture"),
+            Self::Java8 => out.write_str("java-8"),
             Self::Prometheus => out.write_str("prometheus"),
             Self::RealNodes => out.write_str("real-nodes"),
             Self::RocketMq(version) => write!(out, "rocketmq {version}"),

@@ -62,7 +62,7 @@ public final class ConfigReader {
         return configs;
     }
 
-    private static List<String> classNames(String role) {
+    private static List<String> classNames(String role) throws ReflectiveOperationException {
         String server = "remoting.netty.NettyServerConfig";
         String client = "remoting.netty.NettyClientConfig";
         switch (role) {
@@ -71,7 +71,11 @@ public final class ConfigReader {
                     "auth.config.AuthConfig", "tieredstore.MessageStoreConfig",
                     "tieredstore.common.TieredMessageStoreConfig");
             case "namesrv":
-                return Arrays.asList("common.namesrv.NamesrvConfig", server, "common.ControllerConfig",
+                // Only RocketMQ 5 has controllers, and only its name server reads the client keys.
+                if (Setters.defaults(PACKAGE + "common.ControllerConfig") == null) {
+                    return Arrays.asList("common.namesrv.NamesrvConfig", server);
+                }
+                return Arrays.asList("common.namesrv.NamesrvConfig", server, client, "common.ControllerConfig",
                     "common.JraftConfig");
             case "controller":
                 return Arrays.asList("common.ControllerConfig", "common.JraftConfig", server, client);

@@ -68,7 +68,7 @@ pub const STEPS: &[Step] = &[
     // The WASI module compiles for minutes on one core, so the earlier steps use the other cores meanwhile.
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds)
         .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
-    step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::run_scenarios(&["master-killed"]))
+    step("cluster", Test, "a real cluster loses no message of any Java or Go client during five faults", e2e::PREREQUISITES, || e2e::run_scenarios(&["chaos"]))
         .with_prefetch(e2e::fetch_tools),
 
     step("features", Prove, "all packages share one build of the library", RUST, features::check),

@@ -7,6 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
 
+use super::clients::Program;
 use super::maven;
 use crate::{cache, process};
 
@@ -86,7 +87,7 @@ impl Release {
     /// Returns the class path with the test classes and this version's jars. Downloads and compiles them if needed.
     fn class_path(&self) -> Result<OsString> {
         let jars = self.fetch_jars()?;
-        let classes = compile_java_classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
+        let classes = compile_java_classes("rocketmq-judge", &["tests/tools/rocketmq"], &self.version, &jars)?;
         std::env::join_paths([classes, jars.join("*")]).context("a directory on the class path contains a colon")
     }
 }
@@ -138,12 +139,26 @@ pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
 
 /// Returns the directory with the classes of the e2e test client, compiled for this version.
 pub fn compile_e2e_client(version: &str) -> Result<PathBuf> {
-    compile_java_classes("rocketmq-driver", "tests/e2e/java", version, &fetch_server_jars(version)?)
+    compile_java_classes("rocketmq-driver", &["tests/e2e/java", E2E_HISTORY], version, &fetch_server_jars(version)?)
+}
+
+/// The class with which both Java test clients record their history.
+const E2E_HISTORY: &str = "tests/e2e/java/history";
+
+/// Compiles the e2e test client for gRPC, with the library version of `rmq client`.
+pub fn build_grpc_mixture() -> Result<Program> {
+    let pom = std::fs::read_to_string(process::project_root().join("templates/clients/java-grpc/pom.xml"))?;
+    let jars = maven::fetch_dependencies("client-java-grpc-lib", "libraries of the java-grpc client", &pom)?;
+    let classes = compile_java_classes("grpc-mixture", &["tests/e2e/java/grpc", E2E_HISTORY], &pom, &jars)?;
+    let class_path = format!("{}:{}/*", classes.display(), jars.display());
+    let options = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Duser.home=/tmp"];
+    let command_line = [&["java"][..], &options, &["-cp", &class_path, "GrpcMixture"]].concat();
+    Ok(Program { command_line: command_line.into_iter().map(str::to_owned).collect(), folders: vec![classes, jars] })
 }
 
 /// Returns a command that runs `Probe` of tests/tools/acl with these jars and the ACL provider on the class path.
 pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
-    let classes = compile_java_classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
+    let classes = compile_java_classes("rocketmq-acl-probe", &["tests/tools/acl"], version, jars)?;
     let mut command = Command::new("java");
     command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]);
     let provider = process::project_root().join("agent/rmq-acl.jar");
@@ -152,9 +167,12 @@ pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
 }
 
 /// Compiles the Java files in `sources` against `jars`, and returns the directory with the classes.
-/// `sources` is a directory relative to the project root. `tool` names the cache entry.
-fn compile_java_classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<PathBuf> {
-    let mut paths = sorted_dir_entries(&process::project_root().join(sources))?;
+/// `sources` lists directories relative to the project root. `tool` names the cache entry.
+fn compile_java_classes(tool: &str, sources: &[&str], version: &str, jars: &Path) -> Result<PathBuf> {
+    let mut paths = Vec::new();
+    for directory in sources {
+        paths.extend(sorted_dir_entries(&process::project_root().join(directory))?);
+    }
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "java"));
     let texts = paths.iter().map(std::fs::read_to_string).collect::<Result<Vec<_>, _>>()?;
     let mut cache_key = vec![version];

@@ -3,62 +3,82 @@
 //! Other volumes are on a tmpfs, where every write of a killed process survives. This one is a loop-mounted file
 //! system, whose image file holds only the data that would have reached a real disk.
 
+use std::collections::BTreeSet;
 use std::fs::File;
+use std::os::fd::AsRawFd as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
 use crate::process::capture_stdout;
-use crate::sandbox::ScratchDir;
 
-/// The size of the disk image in bytes. The file is sparse, so only written blocks use memory.
-const IMAGE_SIZE_BYTES: u64 = 1 << 30;
+/// The size of the disk image in bytes. The file is sparse, so only written blocks use space.
+const IMAGE_SIZE_BYTES: u64 = 16 << 30;
 
-/// A loop-mounted ext4 file system that can simulate a power failure. It stays mounted until the test run ends.
+/// A loop-mounted ext4 file system that can simulate a power failure. Dropping it unmounts it.
 #[derive(Debug)]
 pub struct Disk {
-    image: PathBuf,
-    /// Where a copy of the image is mounted after a power failure, to read the data that was flushed.
-    recovery_mount: PathBuf,
+    /// The image has no name, so an interrupted run leaves no file behind.
+    image: File,
+    /// The path at which the image, and later each copy of it, is created.
+    temporary_path: PathBuf,
+    mount_point: PathBuf,
 }
 
 impl Disk {
-    /// Creates an ext4 file system and mounts it on a directory.
-    pub fn mount_at(dir: &Path, scratch: &ScratchDir) -> Result<Self> {
+    /// Creates an ext4 file system in `image_dir`, and mounts it on `dir`.
+    pub fn mount_at(dir: &Path, image_dir: &Path) -> Result<Self> {
         std::fs::create_dir_all(dir)?;
-        let disk = Self { image: scratch.path("disk.img"), recovery_mount: scratch.dir("disk-found")? };
-        File::create(&disk.image)?.set_len(IMAGE_SIZE_BYTES)?;
-        capture_stdout(Command::new("mkfs.ext4").args(["-q", "-E", "nodiscard"]).arg(&disk.image))?;
-        mount_image(&disk.image, dir)?;
-        Ok(disk)
+        std::fs::create_dir_all(image_dir)?;
+        let temporary_path = image_dir.join("disk.img");
+        let image = File::create_new(&temporary_path).context("cannot create a disk image")?;
+        image.set_len(IMAGE_SIZE_BYTES)?;
+        let options = ["-q", "-T", "largefile", "-J", "size=32", "-E", "nodiscard"];
+        let created = capture_stdout(Command::new("mkfs.ext4").args(options).arg(&temporary_path));
+        let mounted = created.and_then(|_| mount_image(&temporary_path, dir));
+        std::fs::remove_file(&temporary_path)?;
+        mounted.map(|()| Self { image, temporary_path, mount_point: dir.to_owned() })
     }
 
-    /// Simulates a power failure: replaces `dir` with its content in the disk image, which lacks unflushed writes.
-    /// `dir` must be a top-level directory of the disk, and no process may be writing to it.
-    pub fn lose_power(&self, dir: &Path) -> Result<()> {
-        let flushed_image = self.image.with_extension("found");
-        self.copy_image(&flushed_image)?;
-        mount_image(&flushed_image, &self.recovery_mount)?;
-        let name = dir.file_name().context("a folder without a name")?;
-        capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
-        capture_stdout(Command::new("cp").arg("-a").arg(self.recovery_mount.join(name)).arg(dir))?;
-        capture_stdout(Command::new("umount").arg(&self.recovery_mount))?;
-        std::fs::remove_file(&flushed_image).context("cannot remove the copy of the disk")
+    /// Simulates a power failure: replaces `dirs` with their content in the disk image, which lacks unflushed writes.
+    /// They must be top-level directories of the disk, and no process may be writing to them.
+    pub fn lose_power(&self, dirs: &BTreeSet<PathBuf>) -> Result<()> {
+        let flushed = self.mount_point.with_extension("flushed");
+        std::fs::create_dir_all(&flushed)?;
+        let mounted = self.copy_image().and_then(|()| mount_image(&self.temporary_path, &flushed));
+        std::fs::remove_file(&self.temporary_path).context("cannot remove the copy of the disk")?;
+        mounted?;
+        for dir in dirs {
+            let name = dir.file_name().context("a folder without a name")?;
+            capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
+            capture_stdout(Command::new("cp").arg("-a").arg(flushed.join(name)).arg(dir))?;
+        }
+        // Otherwise, the next power failure would discard the restored files.
+        capture_stdout(Command::new("sync").arg("--file-system").arg(&self.mount_point))?;
+        capture_stdout(Command::new("umount").arg(&flushed)).map(drop)
     }
 
-    /// Copies the disk image to `target`. Retries if the kernel modified the image during the copy.
-    fn copy_image(&self, target: &Path) -> Result<()> {
+    /// Copies the disk image to the temporary path. Retries if the kernel modified the image during the copy.
+    fn copy_image(&self) -> Result<()> {
         const MAX_ATTEMPTS: u32 = 20;
-        let modified_at = || std::fs::metadata(&self.image).and_then(|image| image.modified());
+        let source = format!("/proc/{}/fd/{}", std::process::id(), self.image.as_raw_fd());
+        let modified_at = || self.image.metadata().and_then(|image| image.modified());
         for _ in 0..MAX_ATTEMPTS {
             let before = modified_at()?;
-            capture_stdout(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(target))?;
+            capture_stdout(Command::new("cp").args(["--sparse=always", &source]).arg(&self.temporary_path))?;
             if modified_at()? == before {
                 return Ok(());
             }
         }
         bail!("the disk is written to all the time")
+    }
+}
+
+impl Drop for Disk {
+    fn drop(&mut self) {
+        // The Pods of a failed scenario still use the disk.
+        let _ = capture_stdout(Command::new("umount").arg("--lazy").arg(&self.mount_point));
     }
 }
 

@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Result, bail};
 
 use super::container;
-use super::image::Image;
+use super::image::{Image, ImageContent};
 use super::runtime::{ContainerConfig, Identity, Mount};
 use crate::sandbox::ScratchDir;
 use crate::tools::Tools;
@@ -44,6 +44,8 @@ pub fn program_command(
 ) -> Result<Command> {
     // Any RocketMQ image serves as the root file system: it provides the JDK and the system directories.
     let Image::RocketMq(image) = Image::find("rocketmq:4.9.7", tools)? else { bail!("the client's image cannot run") };
+    // The test clients need a current JDK, even if the servers run on Java 8.
+    let image = ImageContent { java_home: tools.java_home.clone(), ..image };
     let network_files = scratch.dir(&format!("clients/{name}-network"))?;
     std::fs::write(network_files.join("hosts"), format!("127.0.0.1\tlocalhost\n{}", config.hosts))?;
     std::fs::write(network_files.join("resolv.conf"), config.resolv_conf.as_deref().unwrap_or_default())?;

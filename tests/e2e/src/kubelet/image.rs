@@ -49,7 +49,8 @@ impl Image {
             bail!("cannot run the image {reference}; a scenario must list each RocketMQ version in its `tools`");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));
-        Ok(Self::RocketMq(ImageContent { home, jars: jars.clone(), java_home: tools.java_home.clone() }))
+        let java_home = tools.java_8_home.as_ref().unwrap_or(&tools.java_home).clone();
+        Ok(Self::RocketMq(ImageContent { home, jars: jars.clone(), java_home }))
     }
 }
 

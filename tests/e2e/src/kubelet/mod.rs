@@ -41,6 +41,7 @@ use crate::sandbox::ScratchDir;
 use crate::tools::Tools;
 use image::Image;
 use pods::{PodHandle, Termination};
+use runtime::Mount;
 use worker::PodWorker;
 
 /// The name of the broker's sidecar container.
@@ -72,6 +73,8 @@ struct State {
     /// The IP address of each node, by node name.
     node_addresses: BTreeMap<String, String>,
     powered_off_nodes: BTreeSet<String>,
+    /// How often each node has lost power.
+    power_losses: BTreeMap<String, u32>,
     /// Nodes whose kubelet cannot reach the API server.
     unreachable_nodes: BTreeSet<String>,
     /// Errors of the simulated kubelet itself, which fail the run.
@@ -113,7 +116,9 @@ impl Kubelet {
 
     /// Powers a node off: its processes are killed, and its status is no longer reported.
     pub fn power_off(&self, node: &str) {
-        self.shared.state().powered_off_nodes.insert(node.to_owned());
+        let mut state = self.shared.state();
+        state.powered_off_nodes.insert(node.to_owned());
+        *state.power_losses.entry(node.to_owned()).or_default() += 1;
     }
 
     /// Powers a node on: its Pods restart with new addresses.
@@ -204,6 +209,17 @@ impl SharedState {
 
     fn is_powered_off(&self, node: &str) -> bool {
         self.state().powered_off_nodes.contains(node)
+    }
+
+    /// Returns a mount that gives a container its node's boot ID. Simulated nodes share one kernel.
+    fn boot_id_mount(&self, node: &str) -> Result<Mount> {
+        let state = self.state();
+        let boot_id = format!("{node}-{}", state.power_losses.get(node).unwrap_or(&0));
+        let source = self.scratch.dir("boot-ids")?.join(&boot_id);
+        if !source.exists() {
+            std::fs::write(&source, boot_id + "\n")?;
+        }
+        Ok(Mount { source, target: "/proc/sys/kernel/random/boot_id".into(), read_only: true })
     }
 
     fn is_unreachable(&self, node: &str) -> bool {

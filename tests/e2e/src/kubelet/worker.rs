@@ -215,7 +215,7 @@ impl PodWorker {
         let root = format!("{}-{}", state.spec.name, state.restarts);
         let config =
             create::container_config(&state.spec, &self.pod, sandbox, &dirs, &self.volumes, &self.shared.tools, &root);
-        let config = match config {
+        let mut config = match config {
             Ok(config) => config,
             Err(reason) => {
                 state.waiting = Some(("CreateContainerConfigError", format!("{reason:#}")));
@@ -223,6 +223,7 @@ impl PodWorker {
                 return Ok(());
             }
         };
+        config.mounts.push(self.shared.boot_id_mount(&self.handle.node)?);
         let log = log_path(&self.shared.logs, &self.handle.namespace, &self.handle.name, &state.spec.name);
         let container = Container::start(&sandbox.netns_path(), &config, &log)?;
         let prober = Prober::start(&state.spec, create::probe_target(&container, sandbox))?;

@@ -104,6 +104,12 @@ assertions! {
     Series = "series",
     /// Prometheus accepts the rules, and each alert fires only for its own fault.
     Alerts = "alerts",
+    /// Ordered messages are first consumed in the order in which they were acknowledged.
+    Order = "order",
+    /// No consumer gets a transaction that was rolled back.
+    RolledBack = "rolled-back",
+    /// A run exercised every client, kind of message and fault that it claims to.
+    Coverage = "coverage",
 }
 
 impl Assertion {

@@ -7,6 +7,7 @@
 //!   topics      creates topics and consumer groups, and waits for their replication
 //! controllers   queries the `SyncStateSet` and requests elections (RocketMQ 5)
 //! driver        controls the Java test client, which runs for a whole scenario
+//! history       checks what the clients of a mixed workload have recorded
 //! ledger        compares acknowledged with readable messages, and measures gaps in sending
 //!   audit       rereads a topic until no acknowledged message is missing or the timeout expires
 //! ```
@@ -20,6 +21,7 @@ pub mod audit;
 pub mod cluster;
 pub mod controllers;
 pub mod driver;
+pub mod history;
 pub mod ledger;
 pub mod loose_json;
 pub mod remoting;

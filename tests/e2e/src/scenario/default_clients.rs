@@ -12,7 +12,7 @@ use super::gaps::{DNS_CACHE_TTL, MASTER_FAULTS, MAX_UNTUNED_SEND_GAP, report_med
 use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic, unix_millis};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, proxies, topics};
-use crate::go_producer::GoProducer;
+use crate::client_program::ClientProgram;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::{NAME_SERVER_PORT, Release};
@@ -64,8 +64,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let proxied = Traffic::connect_to_topic(&release, java_proxy_topic, &proxy)?;
     let produce =
         |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);
-    let go_direct = GoProducer::start(&release, "remoting", go_direct_topic, &name_server_addresses(&release))?;
-    let go_proxied = GoProducer::start(&release, "grpc", go_proxy_topic, &["rocketmq-proxy:8081".to_owned()])?;
+    let go_direct = ClientProgram::start_go(&release, "remoting", go_direct_topic, &name_server_addresses(&release))?;
+    let go_proxied = ClientProgram::start_go(&release, "grpc", go_proxy_topic, &["rocketmq-proxy:8081".to_owned()])?;
     // The journals are in the order of `TOPICS`.
     let journals = [produce(&direct)?, produce(&proxied)?, go_direct.journal.clone(), go_proxied.journal.clone()];
 

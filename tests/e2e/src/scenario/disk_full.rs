@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::Traffic;
-use super::{ROCKETMQ_5, RunTier, Scenario, message_kinds, status};
+use super::{ROCKETMQ_5, RunTier, Scenario, applications, status};
 use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -49,7 +49,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         format!("patches={}", json!([{"target": {"kind": "StatefulSet", "name": BROKER_GROUP}, "strategic": patch}]));
     let release = Release::install(&harness.testbed, "disk-full", &["--set", VALUES, "--set-json", &patches])?;
     await_groups(&release, &[BROKER_GROUP], 1, measured)?;
-    let clients = message_kinds::start_mixed_traffic(&release, &["timer", "delayed"])?;
+    let clients = applications::start_java_only(&release, &["timer", "delayed"])?;
     thread::sleep(OUTAGE_TIME);
 
     let volumes = release.pod(&format!("{BROKER_GROUP}-0"))?.snapshot().volumes;
@@ -64,7 +64,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     std::fs::remove_file(&filler)?;
     wait_for("acknowledged message", DISK_CHECK_TIMEOUT, || Ok(is_writable(&clients)?.then_some(())))?;
 
-    message_kinds::stop_and_verify_delivery(&clients, Duration::from_secs(30), measured)?;
+    let stats = clients.driver().stop_mixed_workload(Duration::from_secs(30))?;
+    measured.notes.extend(stats.iter().map(|(topic, stats)| format!("{topic}: {stats}")));
+    applications::check_topics(&stats, 100)?;
     harness.delete_release(&release)
 }
 

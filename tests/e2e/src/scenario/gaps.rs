@@ -8,10 +8,9 @@ use serde_json::Value;
 use super::controllers::leader_controller;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, MAX_SEND_GAP, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario, faults, throughput};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -34,8 +33,7 @@ pub const ACK_ONE_COPY: Scenario = Scenario {
 
 pub const UNTUNED_BENCHMARK: Scenario = Scenario {
     name: "gaps-beside-stock",
-    description: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
-            stock configuration",
+    description: "the pauses in sending, compared with an equally durable stock configuration",
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5],
     run: compare_with_untuned,
@@ -43,9 +41,6 @@ pub const UNTUNED_BENCHMARK: Scenario = Scenario {
 
 /// The longest allowed pause in sending with untuned brokers or default clients. `rmq` promises no limit for them.
 pub(super) const MAX_UNTUNED_SEND_GAP: Duration = Duration::from_mins(5);
-
-/// The minimum throughput of a cluster from `rmq`, as a fraction of the throughput without `rmq`'s failover tuning.
-const MIN_THROUGHPUT_RATIO: f64 = 0.95;
 
 /// The broker and controller config keys that `rmq` sets to shorten failover.
 const FAILOVER_TUNING_KEYS: [&str; 12] = [
@@ -90,6 +85,9 @@ const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_and_restart_master);
 pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] =
     [SIGTERM_FAULT, MASTER_PARTITION_FAULT, MASTER_CONTROLLER_PARTITION_FAULT, SIGKILL_FAULT];
 
+/// The two failures that forwarding cannot hide.
+pub(super) const CRASH_AND_NODE_LOSS: [(&str, MasterFault); 2] = [SIGKILL_FAULT, MASTER_PARTITION_FAULT];
+
 /// Measures the pause in sending for each of `MASTER_FAULTS`, on a cluster that is rendered with `arguments`.
 fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("gaps", arguments, measured)?;
@@ -97,8 +95,7 @@ fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -
     harness.delete_release(&release)
 }
 
-/// Measures throughput and pauses in sending with and without `rmq`'s failover tuning.
-/// Fails if the tuning lowers the throughput below `MIN_THROUGHPUT_RATIO`.
+/// Measures the pauses in sending with and without `rmq`'s failover tuning.
 fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
     let untuned = Release::install_modified(&harness.testbed, "stock", &["--set", "agent.enabled=false"], |objects| {
@@ -106,19 +103,12 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
         Ok(())
     })?;
     await_cluster_ready(&untuned, measured)?;
-    let ratio = throughput::measure_ratio(
-        &throughput::Producers::start_and_warm_up(&tuned)?,
-        &throughput::Producers::start_and_warm_up(&untuned)?,
-        measured,
-    )?;
     for release in [&untuned, &tuned] {
         log_note(measured, format!("{}:", release.namespace));
         measure_send_gaps(release, &[SIGTERM_FAULT, SIGKILL_FAULT], MAX_UNTUNED_SEND_GAP, measured)?;
         harness.delete_release(release)?;
     }
-    Assertion::Rate.check(ratio >= MIN_THROUGHPUT_RATIO, || {
-        format!("throughput is {ratio:.2} of the stock configuration; the budget is {MIN_THROUGHPUT_RATIO}")
-    })
+    Ok(())
 }
 
 /// Removes `FAILOVER_TUNING_KEYS` from all config files.

@@ -17,6 +17,9 @@ const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 /// The client library's default route refresh interval.
 const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
+const GROUP_AVOIDANCE: &str =
+    "-Dcom.rocketmq.sendLatencyEnable=true -Dcom.rocketmq.remoting.client.connect.timeout=1000";
+
 /// The network location and settings of a client.
 #[derive(Clone, Debug)]
 pub enum ClientKind {
@@ -29,6 +32,8 @@ pub enum ClientKind {
         /// The ACL user name and password. An empty name disables authentication.
         credentials: [&'static str; 2],
     },
+    /// An in-cluster application with default settings, and the JVM properties that avoid a failed broker group.
+    AvoidingFailedGroups,
     /// An in-cluster client with ACL.
     Authenticated {
         /// The addresses of the name servers or of a proxy, as `host:port;host:port`.
@@ -57,7 +62,12 @@ pub enum ClientKind {
 impl ClientKind {
     /// Describes an in-cluster client that uses the release's name servers and the library's default settings.
     pub fn with_defaults(release: &Release) -> Self {
-        Self::DefaultSettings { name_servers: internal_name_servers(release), credentials: ["", ""] }
+        Self::with_defaults_as(release, ["", ""])
+    }
+
+    /// Like [`Self::with_defaults`], with an ACL user's name and password.
+    pub fn with_defaults_as(release: &Release, credentials: [&'static str; 2]) -> Self {
+        Self::DefaultSettings { name_servers: internal_name_servers(release), credentials }
     }
 
     /// Describes an ACL user that connects to the release's name servers and brokers.
@@ -88,7 +98,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         | ClientKind::SecuredExternal { name_servers, .. }
         | ClientKind::DefaultSettings { name_servers, .. }
         | ClientKind::Authenticated { name_servers, .. } => name_servers.clone(),
-        ClientKind::InCluster | ClientKind::Secured { .. } => internal_name_servers(release),
+        ClientKind::InCluster | ClientKind::AvoidingFailedGroups | ClientKind::Secured { .. } => {
+            internal_name_servers(release)
+        }
     };
     let config = client_container::ClientConfig {
         netns_path: netns_path.into(),
@@ -103,6 +115,7 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
             ClientKind::External { .. } if version.starts_with("4.") => {
                 vec![("JAVA_TOOL_OPTIONS".to_owned(), "-Dcom.rocketmq.remoting.client.connect.timeout=1000".to_owned())]
             }
+            ClientKind::AvoidingFailedGroups => vec![("JAVA_TOOL_OPTIONS".to_owned(), GROUP_AVOIDANCE.to_owned())],
             _ => Vec::new(),
         },
     };
@@ -114,6 +127,7 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         ClientKind::Secured { credentials, .. } | ClientKind::Authenticated { credentials, .. } => {
             (ROUTE_REFRESH_INTERVAL, *credentials)
         }
+        ClientKind::AvoidingFailedGroups => (DEFAULT_ROUTE_REFRESH, ["", ""]),
         _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };
     let name_servers = &name_servers;

@@ -17,7 +17,6 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::rocketmq::driver::replies::MixedWorkload;
 use crate::rocketmq::topics::{self, MetadataEntry};
 use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 use crate::tools::Tool;
@@ -223,7 +222,7 @@ impl<'a> Migration<'a> {
 
     /// Stops the producers, checks the delivery guarantee and the pauses in sending, and deletes the namespace.
     fn stop_and_verify_delivery(self, measured: &mut Measurements, guarantee: DeliveryGuarantee) -> Result<()> {
-        let MixedWorkload { kinds } = self.clients.driver().stop_mixed_workload(READ_TIMEOUT)?;
+        let kinds = self.clients.driver().stop_mixed_workload(READ_TIMEOUT)?;
         for (kind, stats) in &kinds {
             let text = format!("{kind}: {stats}");
             log_progress(&text);
@@ -232,7 +231,7 @@ impl<'a> Migration<'a> {
         for (kind, stats) in &kinds {
             let text = || format!("{kind}: {stats}");
             ensure!(stats.acknowledged > 1000, "only {} {kind} messages were sent", stats.acknowledged);
-            Assertion::NothingLost.check(stats.lost == 0, text)?;
+            Assertion::NothingLost.check(stats.lost.is_empty(), text)?;
             if guarantee == DeliveryGuarantee::ExactlyOnce {
                 Assertion::UniqueOffsets.check(stats.twice == 0, text)?;
             }

@@ -6,14 +6,17 @@
 mod accounts;
 mod acl;
 mod address_unpinned;
+mod agent_cost;
 mod agent_off;
 mod alerts;
 mod all_killed;
+mod applications;
 mod apply;
 mod authority;
 mod boot;
 mod brokers_gone;
 mod change;
+mod chaos;
 mod clients;
 mod cluster_checks;
 mod commands;
@@ -35,6 +38,7 @@ mod forwarding;
 mod frozen;
 mod full_load;
 mod gaps;
+mod group_avoidance;
 mod groups;
 mod guide;
 mod hardened;
@@ -48,10 +52,8 @@ mod lint;
 mod live;
 mod load_balancers;
 mod manifests;
-mod master_paused;
 mod master_replaced;
 mod master_suspected;
-mod message_kinds;
 mod migration;
 mod mutants;
 mod native_libraries;
@@ -186,13 +188,17 @@ pub const ALL: &[&Scenario] = &[
     &deployments::version_4::ACL,
     &deployments::restored::SCENARIO,
     &master_suspected::SCENARIO,
-    &master_paused::SCENARIO,
+    &agent_cost::SCENARIO,
     &agent_off::SCENARIO,
     &agent_off::OTHER_MODES,
     &controller_frozen::SCENARIO,
     &frozen::SCENARIO,
     &offsets::SCENARIO,
-    &message_kinds::SCENARIO,
+    &chaos::SHORT,
+    &chaos::WORST_CASES,
+    &chaos::SECURED,
+    &chaos::UPGRADED,
+    &chaos::SOAK,
     &disk_full::SCENARIO,
     &native_libraries::SCENARIO,
     &upgrade::SCENARIO,
@@ -237,6 +243,7 @@ pub const ALL: &[&Scenario] = &[
     &retention::SCENARIO,
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,
+    &group_avoidance::SCENARIO,
     &topics::SCENARIO,
     &status::SCENARIO,
     &status::OTHER_CHART,
@@ -365,7 +372,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 7;
+        let named_tier_count = 9;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

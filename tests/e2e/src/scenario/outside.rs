@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 
 use super::controllers::{colocate_master_with_controller, leader_controller};
 use super::faults;
@@ -59,6 +59,9 @@ pub(super) const DEFAULT_NAMESRV_NODE_PORT: u16 = 30001;
 /// A sysctl that makes dead TCP connections time out after six retransmissions instead of fifteen.
 const SHORT_TCP_TIMEOUT_SYSCTL: &str = "net.ipv4.tcp_retries2=6";
 
+/// The longest pause in controller mode when a second node fails, one minute after the first has returned.
+const MAX_SECOND_PAUSE_SECONDS: f64 = 20.0;
+
 fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     fail_nodes_under_load(release, &client_with_hosts_file(), DISCONNECT_NODE, RECONNECT_NODE, measured)
@@ -68,22 +71,27 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
 /// By default, the kernel times these connections out after 15 minutes; until then a server cannot rejoin its group.
 fn run_with_node_reboots(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    fail_nodes_under_load(release, &client_with_hosts_file(), power_off, power_on, measured)
+    fail_nodes_under_load(release, &client_with_hosts_file(), power_off, power_on, measured)?;
+    let second = measured.faults.iter().find(|fault| fault.name.contains("follower")).context("no second failure")?;
+    let is_in_time = release.pods("controller").is_empty() || second.gap.0 <= MAX_SECOND_PAUSE_SECONDS;
+    Assertion::Gap.check(is_in_time, || format!("the second failure paused sends for {:.0} s", second.gap.0))
 }
 
-/// Powers a node off, after reducing the TCP timeout of brokers and name servers to 25 s.
+/// Powers a node off. In DLedger mode, it first reduces the TCP timeout of brokers and name servers to 25 s.
 fn power_off(release: &Release, node: &str) -> Result<()> {
-    for pod in release.pods("broker").iter().chain(&release.pods("namesrv")) {
-        capture_stdout(pod.host()?.command("sysctl").args(["-q", "-w", SHORT_TCP_TIMEOUT_SYSCTL]))?;
+    if release.pods("controller").is_empty() {
+        for pod in release.pods("broker").iter().chain(&release.pods("namesrv")) {
+            capture_stdout(pod.host()?.command("sysctl").args(["-q", "-w", SHORT_TCP_TIMEOUT_SYSCTL]))?;
+        }
     }
     release.testbed.power_off_node(node)
 }
 
-/// Powers a node on, and restarts the controllers so that they reconnect, as docs/modes.md advises.
+/// Powers a node on. Controllers get a minute to reconnect before the next failure.
 fn power_on(release: &Release, node: &str) -> Result<()> {
     release.testbed.power_on_node(node)?;
     if !release.pods("controller").is_empty() {
-        faults::rolling_restart(release, "controller")?;
+        std::thread::sleep(Duration::from_mins(1));
     }
     Ok(())
 }
@@ -152,7 +160,9 @@ fn fail_nodes_under_load(
     restore(release, &first_master.node)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
-    let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node);
+    // The quorums then need the servers on the node that has returned.
+    let replica =
+        release.pods("broker").into_iter().find(|pod| ![&master.node, &first_master.node].contains(&&pod.node));
     if let Some(replica) = replica {
         traffic.record_fault(&format!("{}, a follower's node, disappears", replica.node))?;
         fail(release, &replica.node)?;

@@ -42,7 +42,8 @@ pub const SCENARIO: Scenario = Scenario {
 /// Cuts the power of a single-broker group under light traffic, and checks that only unflushed messages are lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let disk = Disk::mount_at(&shared_storage_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch)?;
+    let disk =
+        Disk::mount_at(&shared_storage_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch.path(""))?;
     let class = format!("broker.persistence.storageClass={SHARED_CLASS}");
     let release =
         Release::install(&harness.testbed, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
@@ -57,7 +58,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     log_progress(&format!("{} loses its power", broker.name));
     broker.keep_down()?;
     let store = broker.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
-    disk.lose_power(&store)?;
+    disk.lose_power(&[store].into())?;
     let sent = traffic.driver().stop_producing(traffic.topic())?;
     broker.allow_restart();
     // Meanwhile, stop the other broker gracefully.

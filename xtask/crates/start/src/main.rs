@@ -30,7 +30,7 @@ usage: cargo xtask TASK
   bench --post-render    compares `rmq post-render` with cat and kustomize, and checks its scaling
   bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
   bench --growth         checks that `lint`, `import` and `plan` take linear time and memory on repetitive input
-  bench --cluster        compares the throughput of a rendered cluster with that of stock RocketMQ
+  bench --cluster        compares the throughput of a rendered cluster with and without the agent
   bench --acl            compares the throughput of brokers with and without rmq's ACL provider
   bench --forward        compares the brokers' CPU time per message with and without idle forwarding
   agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)
@@ -39,7 +39,7 @@ usage: cargo xtask TASK
   agent check            checks formatting, lints and the committed jar, and runs the tests
   codegen [--check]      generates the reference pages for rules and values; --check lists stale files
   e2e [SCENARIO…]        runs rendered clusters with real servers and a real control plane (Linux, root)
-      [--all] [--real] [--shard I/N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
+      [--all] [--real] [--shard I/N] [--seed N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
   judges [pin]           builds the reference tools that the tests run, into the user's cache directory;
                          pin writes go.mod and go.sum of the control plane
   fuzz [TARGET]          fuzzes a target for ten minutes, or lists the targets

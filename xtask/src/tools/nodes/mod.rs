@@ -37,9 +37,14 @@ pub fn fetch_node_tools() -> Result<Value> {
     Ok(json!({
         "programs": [runtime.join("bin"), download_containerd()?.join("usr/bin")],
         "cniPlugins": runtime.join("lib/cni"),
-        "images": image::build_archive(&create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])?)?,
+        "images": image::build_archive(&fetch_jdk_8()?)?,
         "sandboxImage": image::SANDBOX_IMAGE,
     }))
+}
+
+/// Returns the home directory of JDK 8.
+pub fn fetch_jdk_8() -> Result<PathBuf> {
+    create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])
 }
 
 /// Returns a directory with links to control plane programs that match the kubelet's Kubernetes version.

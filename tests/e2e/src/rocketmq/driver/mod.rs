@@ -17,8 +17,9 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::history::{History, TopicStats};
 use crate::deadline::Deadline;
-use replies::{AcknowledgedSince, ConsumerStats, MixedWorkload, ProducerStats, Status, TopicContents};
+use replies::{AcknowledgedSince, ConsumerStats, LoadRates, ProducerStats, Status, TopicContents};
 
 pub mod replies;
 
@@ -43,7 +44,7 @@ const START_TIMEOUT: Duration = Duration::from_mins(1);
 /// The timeout for commands that do not contact the cluster.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The timeout for stopping a producer or consumer, and also for starting a consumer or a mixed workload.
+/// The timeout for stopping a producer or consumer, and also for starting a consumer.
 /// A stopping producer first finishes its current send, and a stopping consumer first unregisters from its brokers.
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -201,21 +202,50 @@ impl Driver {
         self.run_command(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
     }
 
+    /// Sends at the highest rate. The topic's name is the kind of load: `plain`, `failing` or `due`.
+    pub fn run_load(&self, topic: &str, duration: Duration) -> Result<LoadRates> {
+        self.run_command(&format!("load {topic} {}", duration.as_secs()), duration + START_TIMEOUT)
+    }
+
     /// Starts a producer and a consumer for each message type. Each type uses a topic that is named after it.
-    pub fn start_mixed_workload(&self, message_types: &[&str]) -> Result<MixedWorkload> {
+    pub fn start_mixed_workload(&self, message_types: &[&str]) -> Result<()> {
         self.start_paced_workload(&message_types.join(","), Duration::from_millis(50))
     }
 
     /// Adds comma-separated message types to the mixed workload, with this pause between two sends.
-    pub fn start_paced_workload(&self, message_types: &str, pause: Duration) -> Result<MixedWorkload> {
-        self.run_command(&format!("mixture start {message_types} {}", pause.as_millis()), STOP_TIMEOUT)
+    pub fn start_paced_workload(&self, message_types: &str, pause: Duration) -> Result<()> {
+        self.run_mixture_command(&format!("start {message_types} {}", pause.as_millis()))
+    }
+
+    /// Records the dead letters of a topic in the mixed workload's history.
+    pub fn read_dead_letters(&self, topic: &str) -> Result<()> {
+        self.run_mixture_command(&format!("dead-letters {topic}"))
+    }
+
+    /// Stops the producers of the mixed workload. Its consumers continue.
+    pub fn stop_mixed_producers(&self) -> Result<()> {
+        self.run_mixture_command("stop")
     }
 
     /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.
-    pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<MixedWorkload> {
-        // Leave ample time for the reply, because the client itself may wait for the whole `timeout`.
-        let reply_timeout = 3 * timeout;
-        self.run_command(&format!("mixture stop {}", timeout.as_secs()), reply_timeout)
+    pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<BTreeMap<String, TopicStats>> {
+        self.stop_mixed_producers()?;
+        let mut history = History::default();
+        history.follow(&self.history_file())?;
+        let stats = history.await_delivery(timeout)?;
+        self.run_mixture_command("close")?;
+        Ok(stats)
+    }
+
+    /// Returns the file in which the mixed workload records its history.
+    pub fn history_file(&self) -> PathBuf {
+        self.dir.join("history.tsv")
+    }
+
+    fn run_mixture_command(&self, arguments: &str) -> Result<()> {
+        let run = || self.run_command::<Value>(&format!("mixture {arguments}"), START_TIMEOUT);
+        // On a busy machine, a new consumer's first request can time out.
+        run().or_else(|_| run()).map(drop)
     }
 
     /// Returns the state of the running producers and consumers.

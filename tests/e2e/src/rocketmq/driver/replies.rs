@@ -1,7 +1,6 @@
 //! The replies of the Java test client. Timestamps are Unix milliseconds, or 0 if the event has not happened.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::path::PathBuf;
 
 use serde::Deserialize;
@@ -53,40 +52,12 @@ impl ProducerStats {
     }
 }
 
-/// The result of producing and consuming several message types at once.
-#[derive(Clone, Debug, Deserialize)]
-pub struct MixedWorkload {
-    /// The statistics by message type.
-    pub kinds: BTreeMap<String, MessageTypeStats>,
-}
-
-/// The send and delivery statistics of one message type.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct MessageTypeStats {
-    /// The number of acknowledged messages.
-    pub acknowledged: u64,
-    /// The number of acknowledged messages that were never delivered.
-    pub lost: u64,
-    /// The number of messages that were delivered again after they had been consumed.
-    pub twice: u64,
-    /// The number of messages that arrived after a later message with the same key.
-    pub disordered: u64,
-    /// The longest interval without a successful send, in milliseconds.
-    pub longest_ms: u64,
-    /// The longest time from the start of a send, or the end of its delay, to the delivery, in milliseconds.
-    pub delay_ms: u64,
-    /// The number of failed sends, by error.
-    pub errors: BTreeMap<String, u64>,
-}
-
-impl fmt::Display for MessageTypeStats {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { acknowledged, lost, twice, disordered, longest_ms, errors, .. } = self;
-        write!(out, "{acknowledged} acknowledged, {lost} lost, {twice} twice, {disordered} out of order, ")?;
-        write!(out, "{longest_ms} ms without a send")?;
-        errors.iter().try_for_each(|(text, count)| write!(out, "; {count} x {text}"))
-    }
+/// The rates of a load, per second.
+#[derive(Clone, Copy, Debug, Deserialize)]
+pub struct LoadRates {
+    pub sends: f64,
+    /// The deliveries that the consumer accepted.
+    pub deliveries: f64,
 }
 
 /// The statistics of a consumer.

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 
 use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, install};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::accounts::{ORDERS_PASSWORD, TOPIC};
+use crate::scenario::applications::{DELIVERY_TIMEOUT, check_topics};
 use crate::scenario::clients::{Location, SampleClientRun};
 use crate::scenario::harness::{Harness, check_smoke_test};
 use crate::scenario::throughput::{self, PRODUCER_COUNT, Producers};
@@ -68,12 +69,9 @@ fn check_kinds(release: &Release, client: &ClientKind, kinds: &[&str], measured:
     let traffic = Traffic::connect_to_topic(release, kinds[0], client)?;
     traffic.driver().start_mixed_workload(kinds)?;
     std::thread::sleep(Duration::from_secs(15));
-    for (kind, stats) in traffic.driver().stop_mixed_workload(Duration::from_secs(90))?.kinds {
-        ensure!(stats.acknowledged >= 20, "too few messages were sent; {kind}: {stats}");
-        Assertion::NothingLost.check(stats.lost == 0, || format!("{kind}: {stats}"))?;
-        measured.notes.push(format!("{kind}: {stats}"));
-    }
-    Ok(())
+    let stats = traffic.driver().stop_mixed_workload(DELIVERY_TIMEOUT)?;
+    measured.notes.extend(stats.iter().map(|(kind, stats)| format!("{kind}: {stats}")));
+    check_topics(&stats, 20)
 }
 
 fn compare_throughput(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

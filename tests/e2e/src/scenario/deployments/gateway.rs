@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use super::{MESSAGE_COUNT, SMALLEST, TIMEOUT, send_messages};
-use crate::go_producer::GoProducer;
+use crate::client_program::ClientProgram;
 use crate::manifest;
 use crate::process::wait_for;
 use crate::release::Release;
@@ -60,7 +60,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Sends normal and delayed gRPC messages alternately. Fails unless the normal ones are accepted.
 fn accepts_delay(release: &Release, topic: &str) -> Result<bool> {
-    let producer = GoProducer::start(release, "grpc", topic, &[format!("{GATEWAY}:30443"), "48h".to_owned()])?;
+    let producer = ClientProgram::start_go(release, "grpc", topic, &[format!("{GATEWAY}:30443"), "48h".to_owned()])?;
     wait_for("20 gRPC messages", TIMEOUT, || {
         let journal = std::fs::read_to_string(&producer.journal)?;
         Ok(journal.contains(&format!("{topic}-20\t")).then(|| journal.contains(&format!("{topic}-19\t"))))

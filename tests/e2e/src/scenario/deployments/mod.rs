@@ -34,7 +34,7 @@ fn documented_values(testbed: &Testbed, page: &str, name: &str) -> Result<String
 }
 
 /// Runs a command in the toolbox, and returns its stdout and stderr.
-fn toolbox_output(release: &Release, command: &str) -> Result<String> {
+pub(super) fn toolbox_output(release: &Release, command: &str) -> Result<String> {
     let arguments: Vec<String> = command.split(' ').map(str::to_owned).collect();
     let handle = await_toolbox(release)?.snapshot().exec_handle;
     let output = handle.and_then(|handle| handle.exec(&arguments)).context("the toolbox has stopped")?.output()?;

@@ -1,7 +1,5 @@
 //! Restarts masters with `broker.rollout.forward` while default clients run.
 
-mod applications;
-
 use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -10,6 +8,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use super::accounts::{self, ORDERS_PASSWORD};
+use super::applications::{Applications, DELIVERY_TIMEOUT, Workload};
 use super::gaps::log_note;
 use super::harness::{BROKER_GROUP, Harness};
 use super::throughput::{self, Producers};
@@ -21,9 +20,9 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::rocketmq::history::TopicStats;
 use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
-use applications::{Applications, declared_topics};
 
 pub const ONCE: Scenario = Scenario {
     name: "forwarding",
@@ -74,6 +73,12 @@ pub const IDLE_COST: Scenario = Scenario {
 /// The clients use every thread pool that stores messages, which takes the default amount of direct memory.
 pub const SETTINGS: &str = "broker.rollout.forward=true,broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
 
+const WORKLOAD: Workload = Workload {
+    java: &["normal", "async", "batch", "ordered", "delayed", "timer", "transactional", "lite-pull", "retried"],
+    go: &["normal", "async", "batch", "ordered", "delayed", "transactional", "retried"],
+    grpc: &[],
+};
+
 const ROUNDS: usize = 5;
 
 /// With TLS and ACL, the usual five sends per second and producer leave two cores no time for a switchover.
@@ -84,7 +89,11 @@ const MAX_FAILURES_WITHOUT_TIMING: u64 = 100;
 
 fn install(harness: &mut Harness, version: &str, measured: &mut Measurements) -> Result<Release> {
     let settings = format!("{SETTINGS},version={version}");
-    harness.install_dedicated_cluster("forwarding", &["--set", &settings, "--set-json", &declared_topics()], measured)
+    harness.install_dedicated_cluster(
+        "forwarding",
+        &["--set", &settings, "--set-json", &WORKLOAD.declaration()],
+        measured,
+    )
 }
 
 /// Deletes the master's Pod, and returns it once it forwards requests.
@@ -100,7 +109,7 @@ pub fn start_forwarding(release: &Release) -> Result<Arc<PodHandle>> {
 
 fn delete_master(harness: &mut Harness, version: &str, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, version, measured)?;
-    let applications = Applications::start(&release)?;
+    let applications = Applications::start(&release, WORKLOAD)?;
     let master = faults::ensure_routes_keep_master(&release, BROKER_GROUP, || start_forwarding(&release))?;
     faults::await_replacement(&release, &master)?;
     ensure!(release.pod_logs(&master.name).contains("forwarding ended after"), "forwarding ended early");
@@ -109,29 +118,29 @@ fn delete_master(harness: &mut Harness, version: &str, measured: &mut Measuremen
 }
 
 fn check_failures(applications: Applications<'_>, limit: u64, measured: &mut Measurements) -> Result<()> {
-    let kinds = applications.verify(measured)?;
-    let failed: u64 = kinds.values().flat_map(|stats| stats.errors.values()).sum();
-    let acknowledged: u64 = kinds.values().map(|stats| stats.acknowledged).sum();
+    let kinds = applications.verify(DELIVERY_TIMEOUT, measured)?;
+    let failed: u64 = kinds.values().map(TopicStats::failed_sends).sum();
+    let acknowledged: usize = kinds.values().map(|stats| stats.acknowledged).sum();
     log_note(measured, format!("{failed} failed sends, {acknowledged} acknowledged messages"));
     Assertion::InClusterSends.check(failed <= limit, || format!("{failed} sends failed"))
 }
 
 fn roll_plain_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, "5.5.0", measured)?;
-    let applications = Applications::start(&release)?;
+    let applications = Applications::start(&release, WORKLOAD)?;
     restart_and_drain(&release, applications, measured)?;
     harness.delete_release(&release)
 }
 
 fn roll_secured_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let files = ["-f", "examples/by-address.yaml", "-f", "tests/e2e/values/forwarding-secured.yaml"];
-    let topics = declared_topics();
+    let topics = WORKLOAD.declaration();
     let arguments = [files, ["--set", SETTINGS, "--set-json", &topics]].concat();
     let (release, authority) = accounts::install(harness, &arguments, measured)?;
     let credentials = ["orders", ORDERS_PASSWORD];
     let name_servers = outside::name_servers("", outside::DEFAULT_NAMESRV_NODE_PORT);
     let client = ClientKind::SecuredExternal { name_servers, credentials, ca_bundle: authority.certificate_pem()? };
-    let applications = Applications::start_with(&release, &client, credentials, SECURED_SEND_INTERVAL)?;
+    let applications = Applications::start_with(&release, WORKLOAD, &client, credentials, SECURED_SEND_INTERVAL)?;
     restart_and_drain(&release, applications, measured)?;
     harness.delete_release(&release)
 }
@@ -157,7 +166,7 @@ fn restart_and_drain(release: &Release, applications: Applications<'_>, measured
 
 fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, "5.5.0", measured)?;
-    let applications = Applications::start(&release)?;
+    let applications = Applications::start(&release, WORKLOAD)?;
     for kills_new_master in [false, true] {
         let old_master = start_forwarding(&release)?;
         sleep(Duration::from_secs(3));
@@ -171,7 +180,7 @@ fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> 
         ensure!(kills_new_master || exit_code == Some(137), "the old master was not killed: {exit_code:?}");
         faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     }
-    applications.verify(measured)?;
+    applications.verify(DELIVERY_TIMEOUT, measured)?;
     harness.delete_release(&release)
 }
 

@@ -1,0 +1,110 @@
+//! Runs the test clients that are programs of their own: those in tests/e2e/go, and the Java gRPC client.
+//! They use the same library versions as the samples of `rmq client`.
+
+use std::fs::File;
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+
+use anyhow::{Context, Result, bail, ensure};
+
+use crate::kubelet::client_container::{self, ClientConfig};
+use crate::network::Host;
+use crate::network::dns::resolv_conf;
+use crate::process::{capture_stdout, tail};
+use crate::release::Release;
+use crate::tools::Tools;
+
+/// Each entry is (Go program, directory in templates/clients with its `go.mod`, source files in tests/e2e/go).
+const GO_PROGRAMS: [(&str, &str, &[&str]); 4] = [
+    ("remoting", "go", &["remoting/main.go"]),
+    ("grpc", "go-grpc", &["grpc/main.go"]),
+    ("mixture", "go", &["mixture/history.go", "mixture/remoting.go"]),
+    ("grpc-mixture", "go-grpc", &["mixture/history.go", "mixture/grpc.go"]),
+];
+
+fn build_directory(tools: &Tools) -> PathBuf {
+    tools.project.join("target/e2e/go")
+}
+
+/// Lints and compiles the Go programs.
+pub fn build_go(tools: &Tools) -> Result<()> {
+    let sources = tools.project.join("tests/e2e/go");
+    let unformatted = capture_stdout(Command::new("gofmt").arg("-l").arg(&sources))?;
+    ensure!(unformatted.is_empty(), "gofmt would change {}", String::from_utf8_lossy(&unformatted));
+    for (program, template, files) in GO_PROGRAMS {
+        let output = format!("-o={}", build_directory(tools).join(program).display());
+        for subcommand in [&["vet"][..], &["build", &output]] {
+            let mut go = Command::new("go");
+            go.current_dir(tools.project.join("templates/clients").join(template));
+            go.env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");
+            go.args(subcommand).args(["-trimpath", "-buildvcs=false"]);
+            capture_stdout(go.args(files.iter().map(|file| sources.join(file))))?;
+        }
+    }
+    Ok(())
+}
+
+/// A client that runs in its own Pod. Dropping it kills the process.
+pub struct ClientProgram {
+    /// The file with the program's stdout.
+    pub journal: PathBuf,
+    child: Child,
+    /// Keeps the client's network namespace alive.
+    _host: Host,
+}
+
+impl ClientProgram {
+    /// Starts one of the Go programs.
+    pub fn start_go(release: &Release, program: &str, topic: &str, arguments: &[String]) -> Result<Self> {
+        let directory = build_directory(&release.testbed.tools);
+        let command_line = [&[directory.join(program).display().to_string(), topic.to_owned()], arguments].concat();
+        Self::start(release, &format!("go-{program}"), &command_line, vec![directory])
+    }
+
+    /// Starts tests/e2e/java/grpc.
+    pub fn start_java_grpc(release: &Release, topics: &str, arguments: &[String]) -> Result<Self> {
+        let program = release.testbed.tools.grpc_mixture.as_ref().context("the scenario needs `Tool::GrpcMixture`")?;
+        let command_line = [&program.command_line, &[topics.to_owned()][..], arguments].concat();
+        Self::start(release, "java-grpc-mixture", &command_line, program.folders.clone())
+    }
+
+    /// Saves the program's stdout and stderr with the container logs.
+    fn start(release: &Release, name: &str, command_line: &[String], mounts: Vec<PathBuf>) -> Result<Self> {
+        let testbed = &release.testbed;
+        let host = testbed.network.add_pod(name)?;
+        let config = ClientConfig {
+            netns_path: host.netns_path().into(),
+            hosts: String::new(),
+            resolv_conf: Some(resolv_conf(&release.namespace)),
+            mounts,
+            variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
+        };
+        let mut command =
+            client_container::program_command(&testbed.tools, &testbed.scratch, name, &config, command_line)?;
+        let journal = testbed.kubelet.log_dir().join(format!("{name}.tsv"));
+        let log = File::create(journal.with_extension("log"))?;
+        command.stdin(Stdio::piped()).stdout(File::create(&journal)?).stderr(log);
+        Ok(Self { journal, child: command.spawn().with_context(|| format!("cannot start {name}"))?, _host: host })
+    }
+
+    /// Closes the program's stdin.
+    pub fn stop_sending(&mut self) {
+        self.child.stdin = None;
+    }
+
+    /// Fails if the program has exited.
+    pub fn ensure_running(&mut self) -> Result<()> {
+        let log = self.journal.with_extension("log");
+        match self.child.try_wait()? {
+            None => Ok(()),
+            Some(status) => bail!("a client exited ({status}):\n{}", tail(&log, 20)),
+        }
+    }
+}
+
+impl Drop for ClientProgram {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}

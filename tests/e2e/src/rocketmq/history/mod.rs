@@ -1,0 +1,285 @@
+//! Checks the history that the clients of a mixed workload record.
+//!
+//! Each line has five tab-separated fields: Unix milliseconds, event, topic, message number and a detail. The clients
+//! only record; every verdict is made here.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::fs::File;
+use std::io::Read as _;
+use std::path::Path;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, bail};
+
+use crate::report::assertion::{Assertion, combine_checks};
+
+#[cfg(test)]
+mod tests;
+
+/// Ordered messages keep their order if their numbers are equal modulo this.
+const ORDER_KEYS: u64 = 4;
+
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// The events of several clients, by topic.
+#[derive(Debug, Default)]
+pub struct History {
+    /// Each file, and its last line if that is incomplete.
+    files: Vec<(File, Vec<u8>)>,
+    topics: BTreeMap<String, Topic>,
+}
+
+#[derive(Debug, Default)]
+struct Topic {
+    is_sending: bool,
+    messages: BTreeMap<u64, Message>,
+    /// The message numbers, in the order in which they were first consumed.
+    consumption_order: Vec<u64>,
+    last_acknowledged_ms: Option<u64>,
+    longest_pause_ms: u64,
+    errors: BTreeMap<String, u64>,
+}
+
+#[derive(Debug, Default)]
+struct Message {
+    acknowledged_ms: Option<u64>,
+    /// When a consumer should get the message. It is 0 if the message is late on purpose.
+    due_ms: u64,
+    is_rolled_back: bool,
+    first_consumed_ms: u64,
+    consumed: u32,
+    rejected: u32,
+    is_dead_lettered: bool,
+    /// See [`History::excuse_pending_retries`].
+    is_excused: bool,
+}
+
+impl Message {
+    fn is_lost(&self) -> bool {
+        let is_settled = self.is_rolled_back || self.consumed > 0 || self.is_dead_lettered || self.is_excused;
+        self.acknowledged_ms.is_some() && !is_settled
+    }
+}
+
+/// What happened to the messages of one topic.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TopicStats {
+    /// The number of acknowledged messages, without transactions that were rolled back.
+    pub acknowledged: usize,
+    /// The acknowledgement time of each message that was neither consumed nor dead-lettered, in order.
+    pub lost: Vec<u64>,
+    /// The number of messages that were consumed more than once.
+    pub twice: usize,
+    /// The number of messages that a consumer rejected, and later consumed.
+    pub retried: usize,
+    pub dead_lettered: usize,
+    /// The number of transactions that were stored, and then rolled back.
+    pub rolled_back: usize,
+    /// The number of transactions that were rolled back, and still delivered.
+    pub leaked: usize,
+    /// The number of ordered messages that were first consumed after a later message with the same key.
+    pub disordered: usize,
+    /// The longest interval between two acknowledgements, in milliseconds.
+    pub longest_ms: u64,
+    /// The longest time from the start of a send, or the end of its delay, to the delivery, in milliseconds.
+    pub delay_ms: u64,
+    /// The number of failed sends, by error.
+    pub errors: BTreeMap<String, u64>,
+}
+
+impl History {
+    /// Adds a client's file, which may still grow.
+    pub fn follow(&mut self, path: &Path) -> Result<()> {
+        self.files.push((File::open(path).with_context(|| format!("cannot open {}", path.display()))?, Vec::new()));
+        Ok(())
+    }
+
+    /// Reads the lines that the clients have added.
+    fn update(&mut self) -> Result<()> {
+        let mut lines = Vec::new();
+        for (file, pending) in &mut self.files {
+            file.read_to_end(pending)?;
+            let complete = pending.iter().rposition(|byte| *byte == b'\n').map_or(0, |index| index + 1);
+            lines.extend(pending.drain(..complete));
+        }
+        String::from_utf8_lossy(&lines).lines().try_for_each(|line| self.record(line).context(line.to_owned()))
+    }
+
+    fn record(&mut self, line: &str) -> Result<()> {
+        let fields: Vec<&str> = line.splitn(5, '\t').collect();
+        let [time, event, topic, number, detail] = fields[..] else { bail!("a history line needs five fields") };
+        let (time, number): (u64, u64) = (time.parse()?, number.parse()?);
+        let topic = self.topics.entry(topic.to_owned()).or_default();
+        let message = topic.messages.entry(number).or_default();
+        match event {
+            "started" => topic.is_sending = true,
+            "stopped" => topic.is_sending = false,
+            // The end of an error often names a port or a duration, which would make each error unique.
+            "failed" => *topic.errors.entry(detail.chars().take(120).collect()).or_default() += 1,
+            "acknowledged" => {
+                (message.acknowledged_ms, message.due_ms) = (Some(time), detail.parse()?);
+                let pause = time.saturating_sub(topic.last_acknowledged_ms.replace(time).unwrap_or(time));
+                topic.longest_pause_ms = topic.longest_pause_ms.max(pause);
+            }
+            "consumed" => {
+                if message.consumed == 0 {
+                    message.first_consumed_ms = time;
+                    topic.consumption_order.push(number);
+                }
+                message.consumed += 1;
+            }
+            "rejected" => message.rejected += 1,
+            "rolled-back" => message.is_rolled_back = true,
+            "dead-lettered" => message.is_dead_lettered = true,
+            _ => bail!("unknown event"),
+        }
+        Ok(())
+    }
+
+    /// Returns those of `topics` that have no acknowledgement at or after a time.
+    pub fn stalled_topics<'a>(&mut self, topics: &'a [String], since_ms: u64) -> Result<Vec<&'a String>> {
+        self.update()?;
+        let last_ms = |name: &String| self.topics.get(name).and_then(|topic| topic.last_acknowledged_ms);
+        Ok(topics.iter().filter(|name| last_ms(name).is_none_or(|time| time < since_ms)).collect())
+    }
+
+    /// Waits until every topic has `count` acknowledgements outside rollbacks, or until the timeout.
+    pub fn await_count(&mut self, count: usize, timeout: Duration) -> Result<()> {
+        let begin = Instant::now();
+        loop {
+            self.update()?;
+            if self.stats().values().all(|stats| stats.acknowledged >= count) || begin.elapsed() > timeout {
+                return Ok(());
+            }
+            sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// Accepts the loss of every message that a consumer has rejected so far. Older brokers can lose such retries.
+    pub fn excuse_pending_retries(&mut self) -> Result<()> {
+        self.update()?;
+        for message in self.topics.values_mut().flat_map(|topic| topic.messages.values_mut()) {
+            message.is_excused = message.rejected > 0;
+        }
+        Ok(())
+    }
+
+    /// Waits until the producers have stopped and no message is outstanding, or until the timeout.
+    pub fn await_delivery(&mut self, timeout: Duration) -> Result<BTreeMap<String, TopicStats>> {
+        let begin = Instant::now();
+        loop {
+            self.update()?;
+            let is_open = |topic: &Topic| topic.is_sending || topic.messages.values().any(Message::is_lost);
+            if !self.topics.values().any(is_open) || begin.elapsed() > timeout {
+                return Ok(self.stats());
+            }
+            sleep(POLL_INTERVAL);
+        }
+    }
+
+    fn stats(&self) -> BTreeMap<String, TopicStats> {
+        self.topics.iter().map(|(name, topic)| (name.clone(), topic.stats(name.ends_with("ordered")))).collect()
+    }
+}
+
+impl Topic {
+    fn stats(&self, is_ordered: bool) -> TopicStats {
+        let mut stats = TopicStats {
+            disordered: if is_ordered { self.count_disordered() } else { 0 },
+            longest_ms: self.longest_pause_ms,
+            errors: self.errors.clone(),
+            ..TopicStats::default()
+        };
+        for message in self.messages.values() {
+            stats.leaked += usize::from(message.is_rolled_back && message.consumed + message.rejected > 0);
+            stats.twice += usize::from(message.consumed > 1);
+            let Some(acknowledged_ms) = message.acknowledged_ms else { continue };
+            if message.is_rolled_back {
+                stats.rolled_back += 1;
+                continue;
+            }
+            stats.acknowledged += 1;
+            stats.lost.extend(message.is_lost().then_some(acknowledged_ms));
+            stats.retried += usize::from(message.rejected > 0 && message.consumed > 0);
+            stats.dead_lettered += usize::from(message.is_dead_lettered);
+            if message.due_ms > 0 {
+                stats.delay_ms = stats.delay_ms.max(message.first_consumed_ms.saturating_sub(message.due_ms));
+            }
+        }
+        stats.lost.sort_unstable();
+        stats
+    }
+
+    /// Ignores messages without an acknowledgement: a send that timed out may be stored after the next one.
+    fn count_disordered(&self) -> usize {
+        let mut latest_by_key = BTreeMap::new();
+        let mut count = 0;
+        for &number in self.consumption_order.iter().filter(|number| self.messages[*number].acknowledged_ms.is_some()) {
+            let latest = latest_by_key.entry(number % ORDER_KEYS).or_insert(number);
+            count += usize::from(*latest > number);
+            *latest = number.max(*latest);
+        }
+        count
+    }
+}
+
+impl TopicStats {
+    /// Fails if a message was lost, delivered out of order or delivered after a rollback.
+    /// Also fails unless at least `minimum` messages took the path that the topic is named after.
+    pub fn check(&self, topic: &str, minimum: usize) -> Result<()> {
+        let describe = || format!("{topic}: {self}");
+        let covered = if topic.ends_with("retried") {
+            self.retried
+        } else if topic.ends_with("dead-lettered") {
+            self.dead_lettered
+        } else if topic.ends_with("transactional") && self.rolled_back == 0 {
+            0
+        } else {
+            self.acknowledged
+        };
+        combine_checks([
+            Assertion::NothingLost.check(self.lost.is_empty(), describe),
+            Assertion::Order.check(self.disordered == 0, describe),
+            Assertion::RolledBack.check(self.leaked == 0, describe),
+            Assertion::Coverage.check(covered >= minimum, describe),
+        ])
+    }
+
+    pub fn failed_sends(&self) -> u64 {
+        self.errors.values().sum()
+    }
+}
+
+impl fmt::Display for TopicStats {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{} acknowledged, {} lost", self.acknowledged, self.lost.len())?;
+        if let (Some(first), Some(last)) = (self.lost.first(), self.lost.last()) {
+            write!(out, " (acknowledged from {} to {})", clock_time(*first), clock_time(*last))?;
+        }
+        for (count, label) in [
+            (self.twice, "twice"),
+            (self.retried, "retried"),
+            (self.dead_lettered, "dead-lettered"),
+            (self.rolled_back, "rolled back"),
+            (self.leaked, "delivered after a rollback"),
+            (self.disordered, "out of order"),
+        ] {
+            if count > 0 {
+                write!(out, ", {count} {label}")?;
+            }
+        }
+        write!(out, ", {} ms without a send, consumer delay {} ms", self.longest_ms, self.delay_ms)?;
+        match self.errors.iter().max_by_key(|(_, count)| **count) {
+            Some((text, count)) => write!(out, ", {} failed sends ({count} x {text})", self.failed_sends()),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Formats Unix milliseconds as the time of day in UTC, like the servers' logs.
+pub fn clock_time(unix_ms: u64) -> String {
+    let seconds = unix_ms / 1000;
+    format!("{:02}:{:02}:{:02}", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60)
+}

@@ -1,0 +1,85 @@
+//! Compares the highest throughput with and without the agent. One cluster runs at a time.
+
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+
+use super::gaps::{log_note, median};
+use super::harness::{BROKER_GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use crate::report::assertion::{Assertion, combine_checks};
+use crate::report::measured::Measurements;
+use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
+use crate::testbed::BROKERS_PER_GROUP;
+use crate::tools::Tool;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "agent-cost",
+    description: "the benchmark of `cargo xtask bench --cluster`: sends, redeliveries and due messages at the highest \
+            load on Java 8, with and without the agent",
+    tier: RunTier::Named,
+    tools: &[ROCKETMQ_5, Tool::Java8],
+    run,
+};
+
+/// Each rate that is compared, with the lowest allowed ratio to the rate without the agent.
+const BUDGETS: [(&str, f64); 4] = [
+    ("plain sends", 0.95),
+    ("sends beside a failing consumer", 0.85),
+    ("redeliveries", 0.8),
+    ("due delayed messages", 0.8),
+];
+
+/// Restores the brokers' default settings, which small.yaml reduces. Mapped files count as memory.
+const SETTINGS: &str = "broker.jvm.options=null,broker.jvm.heap=null,broker.jvm.direct=null,\
+    broker.config.mappedFileSizeCommitLog=268435456,broker.config.maxHashSlotNum=null,broker.config.maxIndexNum=null,\
+    broker.resources.limits.memory=8Gi";
+
+const ROUNDS: usize = 3;
+const WARM_UP: Duration = Duration::from_secs(40);
+const MEASURED_TIME: Duration = Duration::from_secs(15);
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let mut rounds = Vec::new();
+    for round in 0..ROUNDS {
+        let is_agent_first = round.is_multiple_of(2);
+        let first = measure_cluster(harness, is_agent_first, measured)?;
+        let second = measure_cluster(harness, !is_agent_first, measured)?;
+        rounds.push(if is_agent_first { (first, second) } else { (second, first) });
+    }
+    combine_checks(BUDGETS.iter().enumerate().map(|(index, (name, budget))| {
+        let mut ratios: Vec<f64> = rounds.iter().map(|(with, without)| with[index] / without[index]).collect();
+        let ratio = median(&mut ratios);
+        let result = format!("{name}: a median of {ratio:.2} of the rate without the agent, of {ratios:.2?}");
+        log_note(measured, result.clone());
+        Assertion::Rate.check(ratio >= *budget, || format!("{result}; the budget is {budget}"))
+    }))
+}
+
+/// Installs a cluster, and returns its rates per second in the order of [`BUDGETS`].
+fn measure_cluster(harness: &mut Harness, has_agent: bool, measured: &mut Measurements) -> Result<[f64; 4]> {
+    let settings = format!("{SETTINGS},agent.enabled={has_agent}");
+    let release = harness.install_dedicated_cluster("agent-cost", &["--set", &settings], measured)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    // A consumer finds a retry topic that is created later only at its next rebalance.
+    let mut topics = ["plain", "failing", "due"].map(|name| MetadataEntry::topic(name, 8)).to_vec();
+    topics.push(MetadataEntry::topic("%RETRY%load-failing", 1));
+    release
+        .with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &topics, Duration::from_mins(1)))?;
+    let client = Traffic::connect_to_topic(&release, "plain", &ClientKind::InCluster)?;
+    client.await_first_message()?;
+    client.driver().run_load("plain", WARM_UP)?;
+    let plain = client.driver().run_load("plain", MEASURED_TIME)?;
+    // These two run longer, because the JIT compiler has not seen their code yet.
+    let failing = client.driver().run_load("failing", 2 * MEASURED_TIME)?;
+    let due = client.driver().run_load("due", 2 * MEASURED_TIME)?;
+    let rates = [plain.sends, failing.sends, failing.deliveries, due.deliveries];
+    log_note(measured, format!("agent.enabled={has_agent}: {rates:?} per second"));
+    ensure!(!rates.contains(&0.0), "a rate is zero, so the ratios would be meaningless");
+    drop(client);
+    harness.delete_release(&release)?;
+    // Deleting a namespace leaves the volumes' files in memory.
+    std::fs::remove_dir_all(harness.testbed.scratch.path("nodes"))?;
+    Ok(rates)
+}

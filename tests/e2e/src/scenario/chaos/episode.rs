@@ -1,0 +1,196 @@
+//! Injects and heals the faults of one episode.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::sync::Arc;
+use std::thread::sleep;
+use std::time::{Duration, Instant, SystemTime};
+
+use anyhow::{Context, Result};
+
+use super::plan::{Action, Card, Fault, Target};
+use crate::control_plane::disk::Disk;
+use crate::kubelet::pods::PodHandle;
+use crate::kubelet::volumes::node_disk_path;
+use crate::process::wait_for;
+use crate::progress::log_progress;
+use crate::release::Release;
+use crate::rocketmq::history::clock_time;
+use crate::scenario::controllers::leader_controller;
+use crate::scenario::faults;
+use crate::scenario::harness::BROKER_GROUP;
+use crate::scenario::store_emptied::empty_directory;
+use crate::scenario::traffic::unix_millis;
+use crate::testbed::{NODES, Testbed};
+
+/// The disk of each node, by node name.
+pub struct Disks(BTreeMap<&'static str, Disk>);
+
+impl Disks {
+    /// Mounts the disks where the nodes' volumes will be provisioned. The images are stored in `image_dir`.
+    pub fn mount(testbed: &Testbed, image_dir: &Path) -> Result<Self> {
+        let mut disks = BTreeMap::new();
+        for (node, _) in NODES {
+            let volumes = node_disk_path(&testbed.scratch, node, "/var/lib/volumes");
+            disks.insert(node, Disk::mount_at(&volumes, image_dir)?);
+        }
+        Ok(Self(disks))
+    }
+}
+
+/// Runs episodes on one cluster.
+pub struct Injector<'a> {
+    pub release: &'a Release,
+    pub disks: &'a Disks,
+    /// The current value of `broker.rollout.forward`.
+    pub forwards: bool,
+}
+
+/// A fault and the Pods that it hits.
+struct Strike {
+    fault: Fault,
+    victims: Vec<Arc<PodHandle>>,
+}
+
+impl Strike {
+    fn action(&self) -> Action {
+        self.fault.card.0
+    }
+
+    fn hits_nodes(&self) -> bool {
+        self.action() == Action::PowerLoss || self.action() == Action::Cut && self.fault.is_wide
+    }
+
+    fn hits(&self, pod: &PodHandle) -> bool {
+        self.victims.iter().any(|victim| victim.uid == pod.uid || self.hits_nodes() && victim.node == pod.node)
+    }
+
+    /// Returns true if this strike may begin while `first` lasts.
+    ///
+    /// They must hit different Pods. A strike that discards data must also spare a broker that is certainly in sync.
+    fn may_overlap(&self, first: &Self, brokers: &[Arc<PodHandle>]) -> bool {
+        let shares_pods =
+            self.victims.iter().any(|pod| first.hits(pod)) || first.victims.iter().any(|pod| self.hits(pod));
+        let discards_data = matches!(self.action(), Action::PowerLoss | Action::Empty);
+        !shares_pods && (!discards_data || brokers.iter().any(|pod| !first.hits(pod) && !self.hits(pod)))
+    }
+}
+
+impl Injector<'_> {
+    /// Runs the faults on a healthy cluster, and returns those that could not overlap with the first one.
+    pub fn run(&mut self, episode: &[Fault]) -> Result<Vec<Fault>> {
+        let brokers = self.release.pods("broker");
+        let (mut strikes, mut postponed) = (Vec::<Strike>::new(), Vec::new());
+        for &fault in episode {
+            let mut candidates = self.candidates(fault.card)?;
+            let rotation = fault.choice % candidates.len();
+            candidates.rotate_left(rotation);
+            let mut options = candidates.into_iter().map(|victims| Strike { fault, victims });
+            match options.find(|option| strikes.iter().all(|earlier| option.may_overlap(earlier, &brokers))) {
+                Some(strike) => strikes.push(strike),
+                None => postponed.push(Fault { start: Duration::ZERO, ..fault }),
+            }
+        }
+        let mut steps = Vec::new();
+        for strike in &strikes {
+            steps.push((strike.fault.start, true, strike));
+            steps.push((strike.fault.start + strike.fault.duration, false, strike));
+        }
+        steps.sort_by_key(|(time, ..)| *time);
+        let begin = Instant::now();
+        for (time, is_start, strike) in steps {
+            sleep(time.saturating_sub(begin.elapsed()));
+            let victims: Vec<String> =
+                strike.victims.iter().map(|pod| format!("{} on {}", pod.name, pod.node)).collect();
+            let now = clock_time(unix_millis(SystemTime::now())?);
+            let step = if is_start { "start" } else { "end" };
+            log_progress(&format!("{now} {step} of {}: {}", strike.fault, victims.join(", ")));
+            if is_start { self.inject(strike)? } else { self.heal(strike)? }
+        }
+        Ok(postponed)
+    }
+
+    /// Returns the possible sets of victims.
+    fn candidates(&self, Card(action, target): Card) -> Result<Vec<Vec<Arc<PodHandle>>>> {
+        let (_, master) = faults::await_master(self.release, BROKER_GROUP)?;
+        let mut replicas = self.release.pods("broker");
+        replicas.retain(|pod| pod.uid != master.uid);
+        let each_alone = |pods: Vec<Arc<PodHandle>>| pods.into_iter().map(|pod| vec![pod]).collect();
+        Ok(match target {
+            _ if action == Action::Rollout => vec![self.release.pods("broker")],
+            Target::Master => vec![vec![master]],
+            Target::Replica => each_alone(replicas),
+            Target::BothReplicas => vec![replicas],
+            Target::NameServer => each_alone(self.release.pods("namesrv")),
+            Target::Controller => {
+                // The leader is listed twice, which makes it the victim half of the time.
+                let mut controllers = vec![leader_controller(self.release)?.1];
+                controllers.extend(self.release.pods("controller"));
+                each_alone(controllers)
+            }
+        })
+    }
+
+    fn inject(&mut self, strike: &Strike) -> Result<()> {
+        let testbed = &self.release.testbed;
+        if strike.action() == Action::Rollout {
+            self.forwards = !self.forwards;
+            return self.release.upgrade(&["--set", &format!("broker.rollout.forward={}", self.forwards)]).map(drop);
+        }
+        for pod in &strike.victims {
+            match strike.action() {
+                Action::PowerLoss => testbed.power_off_node(&pod.node)?,
+                Action::Cut if strike.hits_nodes() => testbed.disconnect_node(&pod.node)?,
+                Action::Cut => pod.host()?.disconnect()?,
+                Action::Freeze => pod.set_frozen(true),
+                _ => {
+                    pod.block_restart();
+                    pod.kill();
+                }
+            }
+        }
+        for pod in &strike.victims {
+            match strike.action() {
+                Action::PowerLoss => self.discard_unflushed_writes(&pod.node)?,
+                Action::Freeze if strike.fault.is_wide => {
+                    // The kubelet sends the signal at its next poll. Until the cut, requests queue up in the sockets.
+                    sleep(Duration::from_millis(300));
+                    pod.host()?.disconnect()?;
+                }
+                Action::Kill => pod.keep_down()?,
+                Action::Empty => {
+                    pod.keep_down()?;
+                    empty_directory(pod.snapshot().volumes.get("store").context("a broker without a store")?)?;
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn discard_unflushed_writes(&self, node: &str) -> Result<()> {
+        let pods = self.release.testbed.kubelet.pods_on(node);
+        wait_for("end of the node's Pods", Duration::from_secs(20), || {
+            Ok(pods.iter().all(|pod| !pod.snapshot().is_running).then_some(()))
+        })?;
+        let stores: BTreeSet<_> = pods.iter().filter_map(|pod| pod.snapshot().volumes.remove("store")).collect();
+        self.disks.0.get(node).context("a node without a disk")?.lose_power(&stores)
+    }
+
+    fn heal(&self, strike: &Strike) -> Result<()> {
+        let testbed = &self.release.testbed;
+        for pod in &strike.victims {
+            match strike.action() {
+                Action::PowerLoss => testbed.power_on_node(&pod.node)?,
+                Action::Cut if strike.hits_nodes() => testbed.reconnect_node(&pod.node)?,
+                Action::Cut | Action::Freeze => {
+                    pod.host()?.reconnect()?;
+                    pod.set_frozen(false);
+                }
+                Action::Kill | Action::Empty => pod.allow_restart(),
+                Action::Rollout => {}
+            }
+        }
+        Ok(())
+    }
+}
