@@ -21,6 +21,9 @@ Examples:
   {program} client -f values.yaml -n mq --lang go --from other-namespace --file main.go
   {program} client -f values.yaml -n mq --lang python --from same-namespace --output-dir client
 
+For the shortest pause in a failover, create each topic on two broker groups.
+The java and spring programs set two JVM properties that steer sends around the failed group.
+
 The program sends messages and waits until it has consumed them all. Use it as a connection test or as starter code.
 java-grpc, go-grpc, python and node use gRPC, which requires proxy.enabled: true.",
     define,
