@@ -99,6 +99,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .into_iter()
         .flatten()
         .copied()
+        .chain((*cluster.mode == Mode::Controller).then_some(CONSUMER_EXPIRY))
         .chain(cluster.broker_pool_sizes())
         .chain(cluster.expects_replication_guard().then_some(GUARD_MARKER))
         .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
@@ -140,6 +141,11 @@ fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
 /// consumers, whose retries are timer messages. The setting can cause duplicates: a demoted master keeps retrying, and
 /// writes the message if it is elected again.
 const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
+
+/// Drops a consumer's connection after 70 s without a heartbeat, instead of 120 s. Clients send one every 30 s.
+///
+/// A broker lists a reconnected consumer once per connection, so some queues have no consumer until the old one expires.
+const CONSUMER_EXPIRY: (&str, &str) = ("channelExpiredTimeout", "70000");
 
 /// The broker.conf keys that every broker gets, to replace a harmful default or to make a setting explicit.
 ///

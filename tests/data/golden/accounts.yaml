@@ -722,6 +722,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -770,6 +771,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -818,6 +820,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -969,7 +972,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: f1a675c134472420ed0e91a07f8b2637
+        rmq.dev/config-checksum: "2a7ee4a7eac60a419ae46f82b35a2a2b"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

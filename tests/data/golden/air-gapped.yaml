@@ -642,6 +642,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -683,6 +684,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -724,6 +726,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -865,7 +868,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: dee489eb44f30254e7c2da4645842771
+        rmq.dev/config-checksum: cc16ed9704dfb8093c8f59e6b3abd4a5
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -837,6 +837,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -877,6 +878,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -917,6 +919,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -1287,7 +1290,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "4e8dd428e525cfc57fe578fd93d7094a"
+        rmq.dev/config-checksum: d1f78a5526f6b44aa359aed838ea6ce7
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

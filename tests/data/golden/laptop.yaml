@@ -605,6 +605,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -646,6 +647,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -687,6 +689,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -828,7 +831,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: ba228d68ebb370e33fba8d6ad1488481
+        rmq.dev/config-checksum: "840d4166c4e16e946fddb7574dd28871"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -669,6 +669,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -710,6 +711,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -751,6 +753,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -1014,7 +1017,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: ca76f41dee30239ff36eed20079d0717
+        rmq.dev/config-checksum: e1ebc98f550a2f9db469f7115b944def
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

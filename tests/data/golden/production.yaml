@@ -728,6 +728,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -775,6 +776,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -822,6 +824,7 @@ data:
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -974,7 +977,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "421af0fc95c951e5d68901a1a0c7d52f"
+        rmq.dev/config-checksum: cd6867f9bb784f9870a9848fa9789ea0
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -658,6 +658,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -698,6 +699,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -738,6 +740,7 @@ data:
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
     deleteWhen=04
     endTransactionThreadPoolNums=24
@@ -878,7 +881,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: dee489eb44f30254e7c2da4645842771
+        rmq.dev/config-checksum: cc16ed9704dfb8093c8f59e6b3abd4a5
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

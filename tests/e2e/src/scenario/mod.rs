@@ -20,6 +20,7 @@ mod chaos;
 mod clients;
 mod cluster_checks;
 mod commands;
+mod consumer_reconnected;
 mod controller_frozen;
 mod controllers;
 mod coredns;
@@ -173,6 +174,7 @@ pub const ALL: &[&Scenario] = &[
     &partitioned::PARTITION_UNTIL_FAILOVER,
     &controllers::STORE_EMPTIED,
     &controllers::EPOCH_BEHIND,
+    &consumer_reconnected::SCENARIO,
     &full_load::SCENARIO,
     &master_replaced::SCENARIO,
     // Each of the following scenarios installs its own cluster.

@@ -217,7 +217,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Converts a broker's advertised `host:port` into a socket address.
-    fn resolve_address(&self, text: &str) -> Result<SocketAddr> {
+    pub fn resolve_address(&self, text: &str) -> Result<SocketAddr> {
         let (host, port) = text.rsplit_once(':').with_context(|| format!("{text} is no address with a port"))?;
         let port = port.parse().with_context(|| format!("{text} ends in no port"))?;
         let ip = host.parse().ok().or_else(|| (self.resolve)(host));

@@ -37,6 +37,10 @@ pub enum RequestCode {
     BrokerConfig = 26,
     /// Returns a broker's runtime statistics.
     BrokerRuntime = 28,
+    /// Registers a client's connection with a broker.
+    Heartbeat = 34,
+    /// Lists the client IDs of a consumer group, once per connection.
+    ConsumerList = 38,
     /// Returns all consumer offsets of a broker.
     AllConsumerOffsets = 43,
     /// Stores an entry in a name server's key-value table.
@@ -114,9 +118,7 @@ impl Request {
     /// Sends the request without TLS. Returns `None` if the server closes the connection.
     pub fn send_plaintext(&self, address: SocketAddr, timeout: Duration) -> Result<Option<Response>> {
         let deadline = Instant::now() + timeout;
-        let mut stream = TcpStream::connect_timeout(&address, time_until(deadline)?)?;
-        stream.set_write_timeout(Some(time_until(deadline)?))?;
-        stream.write_all(&self.encode_frame()?)?;
+        let stream = self.send_and_keep_open(address, time_until(deadline)?)?;
         stream.set_read_timeout(Some(time_until(deadline)?))?;
         // Peek at the first byte, to tell a closed connection from a response.
         let is_closed = match stream.peek(&mut [0]) {
@@ -128,6 +130,14 @@ impl Request {
             return Ok(None);
         }
         Response::read(&mut DeadlineStream { stream, deadline }).map(Some)
+    }
+
+    /// Sends the request without TLS, and returns the open connection without reading from it.
+    pub fn send_and_keep_open(&self, address: SocketAddr, timeout: Duration) -> Result<TcpStream> {
+        let mut stream = TcpStream::connect_timeout(&address, timeout)?;
+        stream.set_write_timeout(Some(timeout))?;
+        stream.write_all(&self.encode_frame()?)?;
+        Ok(stream)
     }
 
     fn encode_frame(&self) -> Result<Vec<u8>> {
