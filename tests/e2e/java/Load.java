@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Sends at the highest rate, and counts. The topic's name is the kind of load: `plain` has no
  * consumer, the consumer of `failing` fails each message once, and `due` has a delay level.
+ * `failing-threaded` is `failing` with 64 consumer threads instead of the default 20.
  */
 final class Load {
     private static final int SENDERS = 32;
@@ -80,10 +81,14 @@ final class Load {
         DefaultMQPushConsumer consumer = clients.pushConsumer("load-" + topic);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.subscribe(topic, "*");
+        if (topic.endsWith("-threaded")) {
+            consumer.setConsumeThreadMax(2 * SENDERS);
+            consumer.setConsumeThreadMin(2 * SENDERS);
+        }
         consumer.registerMessageListener(
                 (MessageListenerConcurrently)
                         (messages, context) -> {
-                            if (topic.equals("failing")
+                            if (topic.startsWith("failing")
                                     && messages.get(0).getReconsumeTimes() == 0) {
                                 context.setDelayLevelWhenNextConsume(DELAY_LEVEL);
                                 return ConsumeConcurrentlyStatus.RECONSUME_LATER;

@@ -24,10 +24,11 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 /// Each rate that is compared, with the lowest allowed ratio to the rate without the agent.
-const BUDGETS: [(&str, f64); 4] = [
+const BUDGETS: [(&str, f64); 5] = [
     ("plain sends", 0.95),
     ("sends beside a failing consumer", 0.85),
     ("redeliveries", 0.8),
+    ("redeliveries to a consumer with 64 threads", 0.8),
     ("due delayed messages", 0.8),
 ];
 
@@ -37,8 +38,10 @@ const SETTINGS: &str = "broker.jvm.options=null,broker.jvm.heap=null,broker.jvm.
     broker.resources.limits.memory=8Gi";
 
 const ROUNDS: usize = 3;
-const WARM_UP: Duration = Duration::from_secs(40);
-const MEASURED_TIME: Duration = Duration::from_secs(15);
+
+/// On saturated cores, the send rate rises for about 100 s while the JIT compiler works.
+const WARM_UP: Duration = Duration::from_secs(100);
+const MEASURED_TIME: Duration = Duration::from_secs(20);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut rounds = Vec::new();
@@ -51,30 +54,34 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     combine_checks(BUDGETS.iter().enumerate().map(|(index, (name, budget))| {
         let mut ratios: Vec<f64> = rounds.iter().map(|(with, without)| with[index] / without[index]).collect();
         let ratio = median(&mut ratios);
-        let result = format!("{name}: a median of {ratio:.2} of the rate without the agent, of {ratios:.2?}");
+        // `median` has sorted the ratios.
+        let (low, high) = (ratios[0], ratios[ROUNDS - 1]);
+        let result =
+            format!("{name}: a median of {ratio:.2} of the rate without the agent, from {low:.2} to {high:.2}");
         log_note(measured, result.clone());
         Assertion::Rate.check(ratio >= *budget, || format!("{result}; the budget is {budget}"))
     }))
 }
 
 /// Installs a cluster, and returns its rates per second in the order of [`BUDGETS`].
-fn measure_cluster(harness: &mut Harness, has_agent: bool, measured: &mut Measurements) -> Result<[f64; 4]> {
+fn measure_cluster(harness: &mut Harness, has_agent: bool, measured: &mut Measurements) -> Result<[f64; 5]> {
     let settings = format!("{SETTINGS},agent.enabled={has_agent}");
     let release = harness.install_dedicated_cluster("agent-cost", &["--set", &settings], measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // A consumer finds a retry topic that is created later only at its next rebalance.
-    let mut topics = ["plain", "failing", "due"].map(|name| MetadataEntry::topic(name, 8)).to_vec();
-    topics.push(MetadataEntry::topic("%RETRY%load-failing", 1));
+    let mut topics = ["plain", "failing", "failing-threaded", "due"].map(|name| MetadataEntry::topic(name, 8)).to_vec();
+    topics.extend(["%RETRY%load-failing", "%RETRY%load-failing-threaded"].map(|name| MetadataEntry::topic(name, 1)));
     release
         .with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &topics, Duration::from_mins(1)))?;
     let client = Traffic::connect_to_topic(&release, "plain", &ClientKind::InCluster)?;
     client.await_first_message()?;
     client.driver().run_load("plain", WARM_UP)?;
-    let plain = client.driver().run_load("plain", MEASURED_TIME)?;
-    // These two run longer, because the JIT compiler has not seen their code yet.
-    let failing = client.driver().run_load("failing", 2 * MEASURED_TIME)?;
-    let due = client.driver().run_load("due", 2 * MEASURED_TIME)?;
-    let rates = [plain.sends, failing.sends, failing.deliveries, due.deliveries];
+    // This runs longer, because its budget leaves the least room for noise.
+    let plain = client.driver().run_load("plain", 2 * MEASURED_TIME)?;
+    let threaded = client.driver().run_load("failing-threaded", MEASURED_TIME)?;
+    let failing = client.driver().run_load("failing", MEASURED_TIME)?;
+    let due = client.driver().run_load("due", MEASURED_TIME)?;
+    let rates = [plain.sends, failing.sends, failing.deliveries, threaded.deliveries, due.deliveries];
     log_note(measured, format!("agent.enabled={has_agent}: {rates:?} per second"));
     ensure!(!rates.contains(&0.0), "a rate is zero, so the ratios would be meaningless");
     drop(client);
