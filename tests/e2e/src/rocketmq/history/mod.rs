@@ -57,9 +57,12 @@ struct Message {
 }
 
 impl Message {
+    fn is_undelivered(&self) -> bool {
+        self.acknowledged_ms.is_some() && !(self.is_rolled_back || self.consumed > 0 || self.is_dead_lettered)
+    }
+
     fn is_lost(&self) -> bool {
-        let is_settled = self.is_rolled_back || self.consumed > 0 || self.is_dead_lettered || self.is_excused;
-        self.acknowledged_ms.is_some() && !is_settled
+        self.is_undelivered() && !self.is_excused
     }
 }
 
@@ -70,6 +73,8 @@ pub struct TopicStats {
     pub acknowledged: usize,
     /// The acknowledgement time of each message that was neither consumed nor dead-lettered, in order.
     pub lost: Vec<u64>,
+    /// The number of further lost messages, which [`History::excuse_pending_retries`] allows.
+    pub excused: usize,
     /// The number of messages that were consumed more than once.
     pub twice: usize,
     /// The number of messages that a consumer rejected, and later consumed.
@@ -202,6 +207,7 @@ impl Topic {
             }
             stats.acknowledged += 1;
             stats.lost.extend(message.is_lost().then_some(acknowledged_ms));
+            stats.excused += usize::from(message.is_undelivered() && message.is_excused);
             stats.retried += usize::from(message.rejected > 0 && message.consumed > 0);
             stats.dead_lettered += usize::from(message.is_dead_lettered);
             if message.due_ms > 0 {
@@ -259,6 +265,7 @@ impl fmt::Display for TopicStats {
             write!(out, " (acknowledged from {} to {})", clock_time(*first), clock_time(*last))?;
         }
         for (count, label) in [
+            (self.excused, "retries lost by old brokers"),
             (self.twice, "twice"),
             (self.retried, "retried"),
             (self.dead_lettered, "dead-lettered"),

@@ -18,6 +18,7 @@ use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, unix_millis};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::parse_objects;
+use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
@@ -75,9 +76,7 @@ pub const SOAK: Scenario = Scenario {
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::GrpcMixture, Tool::Java8],
     run: |harness, measured| {
-        let profile =
-            Profile { deck: plan::full_deck(), is_soak: true, send_interval: SOAK_INTERVAL, ..Profile::default() };
-        run(harness, &profile, measured)
+        run(harness, &Profile { deck: plan::full_deck(), is_soak: true, ..Profile::default() }, measured)
     },
 };
 
@@ -105,7 +104,8 @@ const WORST_CASE_EPISODES: &[&[Fault]] = &[
 
 const SOAK_TIME: Duration = Duration::from_hours(1);
 const SOAK_FAULTS: usize = 60;
-const SOAK_INTERVAL: Duration = Duration::from_millis(100);
+
+const UPGRADE_TIMEOUT: Duration = Duration::from_mins(7);
 
 /// The time for every producer to resume once the servers are healthy. Clients cache routes and addresses for 30 s.
 const RECOVERY_TIMEOUT: Duration = Duration::from_mins(3);
@@ -127,7 +127,7 @@ struct Profile {
     is_upgraded: bool,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
     is_soak: bool,
-    /// The pause between two sends of each producer.
+    /// The pause between two sends of each producer. The default saturates two cores.
     send_interval: Duration,
 }
 
@@ -158,19 +158,13 @@ fn run(harness: &mut Harness, profile: &Profile, measured: &mut Measurements) ->
     let image_dir = if profile.is_soak { testbed.tools.project.join("target/e2e") } else { testbed.scratch.path("") };
     let disks = Disks::mount(testbed, &image_dir)?;
     let release = prepare(harness, profile)?;
-    let initial = if profile.is_upgraded {
-        parse_objects(testbed, &release.namespace, &read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS))?)?
-    } else {
-        release.objects.clone()
-    };
-    Assertion::ApiServer.label_error(release.apply(&initial))?;
-    await_cluster_ready(&release, measured)?;
-    let mut applications = start_applications(&release, profile)?;
+    let released = if profile.is_upgraded { Some(released_cluster(&release)?) } else { None };
+    let initial = released.as_ref().unwrap_or(&release);
+    Assertion::ApiServer.label_error(initial.apply(&initial.objects))?;
+    await_cluster_ready(initial, measured)?;
+    let mut applications = start_applications(initial, profile)?;
     if profile.is_upgraded {
-        Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-        Assertion::Rollout.label_error(faults::await_rollout(&release, "broker"))?;
-        applications.excuse_pending_retries()?;
-        await_recovery(&release, &mut applications)?;
+        upgrade(&release, &mut applications)?;
     }
     let mut injector = Injector { release: &release, disks: &disks, forwards: profile.is_secured };
     let injected = inject_all(&mut injector, &mut applications, profile, seed, measured);
@@ -201,12 +195,31 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     Ok(release)
 }
 
+/// Returns [`RELEASED_MANIFESTS`] in the namespace of `release`. Does not apply them.
+fn released_cluster(release: &Release) -> Result<Release> {
+    let Release { testbed, namespace, .. } = release;
+    let manifests = read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS))?;
+    Ok(Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?))
+}
+
 fn start_applications<'a>(release: &'a Release, profile: &Profile) -> Result<Applications<'a>> {
     let credentials = if profile.is_secured { ["orders", ORDERS_PASSWORD] } else { ["", ""] };
     let java = ClientKind::with_defaults_as(release, credentials);
     let mut applications = Applications::start_with(release, WORKLOAD, &java, credentials, profile.send_interval)?;
     await_recovery(release, &mut applications)?;
     Ok(applications)
+}
+
+/// Applies the current manifests. Only retries from before the last old broker has stopped may be lost.
+fn upgrade(release: &Release, applications: &mut Applications) -> Result<()> {
+    let old_brokers = release.pods("broker");
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
+    Assertion::Rollout.label_error(wait_for("end of the old brokers", UPGRADE_TIMEOUT, || {
+        let brokers = release.pods("broker");
+        Ok(old_brokers.iter().all(|old| brokers.iter().all(|broker| broker.uid != old.uid)).then_some(()))
+    }))?;
+    applications.excuse_pending_retries()?;
+    await_recovery(release, applications)
 }
 
 /// Waits until all servers are ready, all brokers are in sync, and every producer sends.
