@@ -801,7 +801,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1ca9f475413cc296ea75d39410e105e95795554802e58cbdda9d846a71df2414"
+  # SHA-256: c431a0fa9aaf2153bbf2ea64257bfa49451d22165a2523d0b3377766bf8b9508
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -138,6 +138,13 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
                 electable.isUnconfirmed(replica) ? getLocalBrokerId() : replica);
     }
 
+    /** The superclass signals only the first replica's confirmation, and polls for the others. */
+    @Override
+    public void notifyTransferSome(long offset) {
+        super.notifyTransferSome(offset);
+        groupTransferService.notifyTransferSome();
+    }
+
     @Override
     public void maybeExpandInSyncStateSet(Long replica, long offset) {
         super.maybeExpandInSyncStateSet(replica, offset);
