@@ -1,6 +1,7 @@
 # This file accepts every value in docs/values.md. After `version`, the most common keys are commented out, with
-# their defaults. Uncomment a block to set it. The chart adds one key:
+# their defaults. Uncomment a block to set it. The chart adds two keys:
 # fullnameOverride: orders   # the cluster name; defaults to the release name
+# inheritGlobal: true        # apply the registry, pull Secrets and StorageClass in `global`; defaults to false
 #
 # This cluster has automatic failover: each message is replicated to several brokers, and a failed
 # master is replaced within seconds. No acknowledged message is lost if one machine fails.

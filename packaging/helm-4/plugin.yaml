@@ -8,4 +8,4 @@ runtime: subprocess
 runtimeConfig:
   platformCommand:
   - command: rmq
-    args: [post-render]
+    args: [post-render, --helm4]

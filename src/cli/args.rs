@@ -7,7 +7,7 @@ use std::ffi::OsString;
 
 use crate::diagnostic::redact::{TextKind, hide};
 use crate::diagnostic::{Diagnostics, msg};
-use crate::output::MessageFormat;
+use crate::output::{MessageFormat, helm4};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command};
 
@@ -55,10 +55,28 @@ pub fn run(args: &[OsString], caller: Caller) -> u8 {
             rest,
         )));
     }
+    if let Some(args) = helm4::strip_flag(args) {
+        return exit_code(io::write_stdout(&post_render_for_helm4(&args, caller)));
+    }
     match parse(&caller.program, args) {
         Ok((command, matches)) => execute_subcommand(caller, command, &matches),
         Err(error) => print_clap_error(error),
     }
+}
+
+/// Runs `post-render`, and returns the documents that carry its messages. Helm 4 reads them only after exit code 0.
+fn post_render_for_helm4(args: &[OsString], caller: Caller) -> String {
+    let (command, matches) = match parse(&caller.program, args) {
+        Ok(parsed) => parsed,
+        Err(error) => return helm4::failure(&clap_message(error)),
+    };
+    let mut session = new_session(caller, &matches);
+    session.keep_notices_for_helm4();
+    let errors = (command.run)(&matches, &mut session).err();
+    if let Some(errors) = &errors {
+        session.emit(errors.clone());
+    }
+    session.helm4_output(errors)
 }
 
 /// Builds the clap definition of all commands, in English.
@@ -152,9 +170,13 @@ fn global_args() -> [Arg; 4] {
     [message_format, quiet, context, kubeconfig].map(|arg| arg.global(true))
 }
 
-fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
+fn new_session(caller: Caller, matches: &ArgMatches) -> Session {
     let format = matches.get_one::<String>("message-format").and_then(|arg| MessageFormat::parse(arg));
-    let mut session = Session::new(caller, format.unwrap_or(MessageFormat::Text), matches.get_flag("quiet"));
+    Session::new(caller, format.unwrap_or(MessageFormat::Text), matches.get_flag("quiet"))
+}
+
+fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
+    let mut session = new_session(caller, matches);
     let result = (command.run)(matches, &mut session);
     if let Err(diagnostics) = result {
         session.emit(diagnostics);
@@ -168,7 +190,16 @@ fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
-fn print_clap_error(mut error: clap::Error) -> u8 {
+fn print_clap_error(error: clap::Error) -> u8 {
+    if error.use_stderr() {
+        io::write_stderr(&clap_message(error));
+        return EXIT_FAILURE;
+    }
+    exit_code(io::write_stdout(&clap_message(error)))
+}
+
+/// Returns clap's help or usage error in the user's language.
+fn clap_message(mut error: clap::Error) -> String {
     // Drop clap's "did you mean" tip. The error already lists all valid values, and the closest match can have the
     // opposite meaning (`inside`, `outside`).
     error.remove(ContextKind::SuggestedValue);
@@ -181,12 +212,7 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
             text = text.replace(given, &hide(given, TextKind::Value));
         }
     }
-    let text = language::translate_clap_output(&text);
-    if error.use_stderr() {
-        io::write_stderr(&text);
-        return EXIT_FAILURE;
-    }
-    exit_code(io::write_stdout(&text))
+    language::translate_clap_output(&text)
 }
 
 /// Returns the exit code for the result of writing output. Prints the error if the write failed.

@@ -1,5 +1,6 @@
 //! Prints diagnostics and hints.
 
+use std::cell::RefCell;
 use std::cmp::Reverse;
 
 use crate::collect;
@@ -9,7 +10,7 @@ use crate::i18n::Language;
 use crate::i18n::chinese;
 use crate::k8s::documents;
 use crate::output::text::{Colour, Context};
-use crate::output::{MessageFormat, concise, github, grouped, json, one_line, sarif, text};
+use crate::output::{MessageFormat, concise, github, grouped, helm_findings, helm4, json, one_line, sarif, text};
 use crate::values::{self, Input};
 
 use crate::cli::Caller;
@@ -31,6 +32,8 @@ pub(crate) struct Session {
     pub(crate) is_inconclusive: bool,
     format: MessageFormat,
     quiet: bool,
+    /// The warnings and summaries so far, one line each. `None` unless Helm 4 is the caller.
+    helm4_notices: Option<RefCell<Vec<String>>>,
 }
 
 impl Session {
@@ -43,6 +46,34 @@ impl Session {
             is_inconclusive: false,
             format,
             quiet,
+            helm4_notices: None,
+        }
+    }
+
+    /// Also keeps the warnings and summaries for [`Self::helm4_output`].
+    pub(crate) fn keep_notices_for_helm4(&mut self) {
+        self.helm4_notices = Some(RefCell::default());
+    }
+
+    /// Returns the documents that show the errors of a failed command to a Helm 4 user, or else the warnings.
+    pub(crate) fn helm4_output(&self, errors: Option<Diagnostics>) -> String {
+        let Some(mut errors) = errors else {
+            let notices = self.helm4_notices.as_ref().map(RefCell::take).unwrap_or_default();
+            return notices.iter().map(|line| helm4::notice(line)).collect();
+        };
+        errors.sort();
+        helm4::failure(&self.text_blocks(&self.for_helm4(errors), Colour::Off))
+    }
+
+    /// Translates diagnostics, and names fields instead of locations in stdin.
+    fn for_helm4(&self, diagnostics: Diagnostics) -> Diagnostics {
+        let mut diagnostics = truncate(diagnostics);
+        if io::language() == Language::Chinese {
+            diagnostics = chinese::translate_diagnostics(&diagnostics);
+        }
+        match self.sources.ids().zip(self.sources.iter()).find(|(_, source)| source.name == io::STDIN_NAME) {
+            Some((stdin, _)) => helm4::name_fields(&self.sources, stdin, &diagnostics),
+            None => diagnostics,
         }
     }
 
@@ -54,6 +85,9 @@ impl Session {
     /// Prints diagnostics to stderr, sorted by location.
     pub(crate) fn emit(&self, mut diagnostics: Diagnostics) {
         diagnostics.sort();
+        if let Some(notices) = &self.helm4_notices {
+            notices.borrow_mut().extend(self.for_helm4(diagnostics.clone()).iter().map(helm_findings::line));
+        }
         io::write_stderr(&self.format(&self.translate_diagnostics(truncate(diagnostics)), io::stderr_is_terminal()));
     }
 
@@ -90,11 +124,7 @@ impl Session {
     fn format(&self, diagnostics: &Diagnostics, is_terminal: bool) -> String {
         let language = io::language();
         let text = match self.format {
-            MessageFormat::Text => {
-                let secrets = values::secret_locations(&self.sources, &self.inputs);
-                let context = Context { sources: &self.sources, secrets: &secrets, language };
-                text::blocks(context, diagnostics, colour_mode(is_terminal))
-            }
+            MessageFormat::Text => self.text_blocks(diagnostics, colour_mode(is_terminal)),
             MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
             MessageFormat::Json => json::lines(&self.sources, diagnostics),
             MessageFormat::Sarif => {
@@ -104,6 +134,12 @@ impl Session {
         };
         // Input bytes that are not valid text were decoded to placeholders. Show them as the replacement character.
         text.replace(documents::is_byte_placeholder, "\u{fffd}")
+    }
+
+    fn text_blocks(&self, diagnostics: &Diagnostics, colour: Colour) -> String {
+        let secrets = values::secret_locations(&self.sources, &self.inputs);
+        let context = Context { sources: &self.sources, secrets: &secrets, language: io::language() };
+        text::blocks(context, diagnostics, colour)
     }
 
     /// Prints the diagnostics of a successful report and returns its value. A failed report is returned as `Err`.
@@ -134,7 +170,11 @@ impl Session {
     /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
     pub(crate) fn print_summary(&self, summary: &Message) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
-            self.print_escaped_lines(&[language::translate_message(summary)]);
+            let line = language::translate_message(summary);
+            if let Some(notices) = &self.helm4_notices {
+                notices.borrow_mut().push(line.clone());
+            }
+            self.print_escaped_lines(&[line]);
         }
     }
 

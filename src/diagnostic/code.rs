@@ -104,8 +104,9 @@ codes! {
     /// The output was truncated because there are too many findings.
     /// Fix: resolve the findings shown, or hide some with `rmq lint --ignore`, and run again.
     TOO_MANY_FINDINGS = 22 "too-many-findings";
-    /// A rendered object exceeds, or is close to, the size limit of the API server or etcd.
+    /// A rendered object or a Helm release exceeds, or is close to, the size limit of the API server or etcd.
     /// Fix: declare fewer topics, consumer groups or config keys, or move large content to a volume.
+    /// For an exported chart, set `agent.embed: false`, or install the chart as a dependency.
     CONFIG_TOO_LARGE = 23 "config-too-large";
     /// A document that `post-render` edited failed verification, which is a bug in `rmq`.
     /// Fix: report the bug and attach the document without secrets; disable the passes until it is fixed.

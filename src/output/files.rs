@@ -22,22 +22,27 @@ pub struct ManifestFile {
 /// If names collide, ignoring case, the namespace and API group are appended after a `_`. If they still collide, a
 /// number is appended.
 pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
+    let named = file_names(objects).into_iter().zip(objects);
+    named.map(|(name, object)| ManifestFile { name, text: manifest::document(object) }).collect()
+}
+
+/// Returns the names of [`files`].
+pub(super) fn file_names(objects: &[Rendered]) -> Vec<String> {
     let short_names: Vec<String> = objects.iter().map(short_name).collect();
     let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
     for name in &short_names {
         *name_counts.entry(name.to_ascii_lowercase()).or_default() += 1;
     }
     let mut reserved = BTreeSet::new();
-    let files = objects.iter().zip(&short_names).map(|(object, short)| {
+    let names = objects.iter().zip(&short_names).map(|(object, short)| {
         let is_unique = name_counts.get(&short.to_ascii_lowercase()) == Some(&1);
-        let name = if is_unique {
+        if is_unique {
             reserve_unique_name(short, &mut reserved)
         } else {
             reserve_unique_name(&long_name(object, short), &mut reserved)
-        };
-        ManifestFile { name, text: manifest::document(object) }
+        }
     });
-    files.collect()
+    names.collect()
 }
 
 /// Returns `KIND-NAME`, made safe for use as a file name.

@@ -8,6 +8,7 @@
 pub mod addresses;
 #[cfg(feature = "chinese")]
 pub mod assessment;
+pub mod chart;
 pub mod concise;
 pub mod diagram;
 #[cfg(feature = "cli")]
@@ -22,6 +23,10 @@ mod free_text;
 pub(crate) mod github;
 #[cfg(feature = "cli")]
 pub(crate) mod grouped;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod helm4;
+pub(crate) mod helm_findings;
 pub mod images;
 pub mod json;
 pub mod manifest;

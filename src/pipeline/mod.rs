@@ -17,11 +17,11 @@ mod survival;
 use crate::analysis::lint::values::checked_cluster;
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Report, Severity};
+use crate::diagnostic::{Diagnostics, Report, Severity};
 use crate::i18n::Language;
 use crate::render::install_notes::{self, ApplyCommands};
-use crate::render::{Rendered, patch, render_patched, render_selected};
-use crate::values::Input;
+use crate::render::{Rendered, helm, patch, render_patched, render_selected};
+use crate::values::{self, Input};
 
 pub use crate::analysis::lint::charts::add_chart_origins;
 #[cfg(feature = "cli")]
@@ -59,6 +59,10 @@ pub struct Manifests {
 }
 
 impl Manifests {
+    pub(crate) fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
     /// Returns the installation instructions as lines for a terminal.
     pub fn next_steps(&self, commands: &ApplyCommands, language: Language) -> String {
         install_notes::next_steps(&self.cluster, commands, language)
@@ -98,6 +102,29 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
     cluster(sources, inputs, release).and_then(|cluster| {
         render_selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) })
     })
+}
+
+/// Renders a cluster for [an exported Helm chart](crate::output::chart::export): with Helm's label, and a test hook.
+///
+/// # Diagnostics
+/// Reports the diagnostics of [`render()`].
+///
+/// # Examples
+/// ```
+/// use rmq::{RequestedRelease, Sources, pipeline};
+///
+/// let manifests = pipeline::helm_release(&Sources::new(), &[], &RequestedRelease::default()).value.unwrap();
+/// assert!(manifests.objects.iter().any(|object| object.name == "rocketmq-smoke-test"));
+/// ```
+pub fn helm_release(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Manifests> {
+    let mut report = cluster(sources, inputs, release).and_then(|cluster| {
+        // `cluster` has already reported the diagnostics of loading.
+        let loaded = Report { diagnostics: Diagnostics::new(), ..values::load(sources, inputs) };
+        let objects = loaded.and_then(|loaded| helm::exported_objects(&cluster, &loaded.tree));
+        objects.map(|objects| Manifests { objects, cluster: Box::new(cluster) })
+    });
+    report.diagnostics.sort();
+    report
 }
 
 /// Returns every image of a cluster.

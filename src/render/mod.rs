@@ -7,6 +7,7 @@ mod broker_config;
 mod builtin_metrics;
 mod environment;
 mod filters;
+pub(crate) mod helm;
 pub mod install_notes;
 mod monitoring;
 mod object_size;

@@ -13,6 +13,9 @@ pub const API_VERSION: &str = "rmq.dev/v1alpha1";
 /// The `kind` of a document that holds values under `spec`.
 pub const KIND: &str = "RocketMQCluster";
 
+/// The annotation in which charts/rocketmq lists the keys of Helm's `global` that it would apply with `inheritGlobal`.
+const IGNORED_GLOBALS_ANNOTATION: &str = "rmq.dev/ignored-global-values";
+
 /// A string with its source location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Located {
@@ -145,6 +148,10 @@ fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
                 parsed.labels = read_string_map(metadata, "labels", &mut diagnostics);
                 parsed.annotations = read_string_map(metadata, "annotations", &mut diagnostics);
                 diagnostics.extend(unused_metadata_diagnostics(metadata));
+                if let Some(keys) = parsed.annotations.remove(IGNORED_GLOBALS_ANNOTATION) {
+                    let location = metadata.get("annotations").and_then(|entry| entry.key_location);
+                    diagnostics.extend(keys.split_whitespace().map(|key| ignored_global(key).at(location)).collect());
+                }
             }
             ("spec" | "metadata", _) => {
                 let help = "use one `key: value` per line, indented below the parent key";
@@ -215,6 +222,14 @@ fn ignored_key_info(entry: &Entry, path: &str) -> Diagnostic {
         .at(entry.key_location.or(entry.value.location))
         .path(clip(path))
         .help("to add labels or annotations to a component's objects, set its `labels` or `annotations`")
+}
+
+fn ignored_global(key: &str) -> Diagnostic {
+    let path = format!("global.{}", clip(key));
+    Diagnostic::warning(code::IGNORED_KEY, msg!("`{}` is ignored", path)).path(path).help(
+        "to apply it, set `inheritGlobal: true` in this chart's values; for a running release, check the change with \
+         `rmq plan` first",
+    )
 }
 
 fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {

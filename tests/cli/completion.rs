@@ -38,6 +38,7 @@ fn completion_for_kubectl_uses_the_cobra_protocol() {
     yaml
     json
     name
+    chart
     :4
     ");
     assert_snapshot!(run_completion(&["render", "--only", "broker"]), @r"

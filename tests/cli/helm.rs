@@ -89,3 +89,29 @@ fn the_post_renderer_binary_needs_no_arguments() {
     assert_eq!(Invocation::new(&renderer, ["post-render", "-"]).stdin(stream).run().success(), stream);
     assert!(Invocation::new(&renderer, ["--nope"]).run().failure().contains("Usage: rmq post-render"));
 }
+
+/// `cargo xtask test chart` checks what the real Helm 4 does with this output.
+#[test]
+fn only_the_helm4_flag_turns_a_failure_into_documents() {
+    let invalid =
+        "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\nspec: {broker: {replicas: 1}}\n";
+    for (args, stdin, reason) in [
+        (&[][..], invalid, "error[RMQ404]: mq: broker.replicas: "),
+        (&["--message-format", "json", "-q"], invalid, "error[RMQ404]: mq: broker.replicas: "),
+        (&["post-render"], invalid, "error[RMQ404]"),
+        (&[], "", "error[RMQ028]"),
+        (&["--config", "missing.yaml"], invalid, "cannot read `missing.yaml`"),
+        (&["--hardn"], invalid, "unexpected argument '--hardn'"),
+    ] {
+        // Child processes of a plugin inherit this variable, so it must not select the output.
+        rmq([&["post-render"], args].concat())
+            .env("HELM_PLUGIN_NAME", "rmq-post-renderer")
+            .stdin(stdin)
+            .run()
+            .failure();
+        let output = rmq([&["post-render", "--helm4"], args].concat()).stdin(stdin).run().success();
+        let [_, text, sentinel] = output.split("\n---\n").collect::<Vec<_>>()[..] else { panic!("{output}") };
+        assert!(text.starts_with("|\n") && text.contains(reason), "{args:?}: {output}");
+        assert!(sentinel.contains("\nkind: InstallWithRmqPostRenderer\n"), "{output}");
+    }
+}

@@ -7,6 +7,7 @@
 
 mod addresses;
 mod agent;
+mod chart;
 mod client;
 mod completion;
 mod coredns;

@@ -28,7 +28,7 @@ fn usage_errors_are_short_and_suggest_a_fix() {
     ");
     assert_snapshot!(rmq(["render", "-o", "xml"]).run().failure(), @r"
     error: invalid value 'xml' for '--output <FORM>'
-      [possible values: yaml, json, name]
+      [possible values: yaml, json, name, chart]
 
     For more information, try '--help'.
     ");

@@ -10,7 +10,7 @@ import { pasteIntoBox, captureDownload, waitForResult, chooseFromMenu, replaceEd
 /** The e2e scenario runs this command instead of `cargo xtask install`. It unpacks the Helm 4 plugin. */
 const UNPACK_PLUGIN_COMMAND = "mkdir -p ~/.local/share/rmq/helm4 && tar -xzf rmq-post-renderer-*.tgz -C ~/.local/share/rmq/helm4";
 
-const INSTALL_METHODS = ["kubectl", "helm3", "helm4", "argocd"];
+const INSTALL_METHODS = ["helm", "kubectl", "helm3", "helm4", "argocd"];
 
 async function selectMethod(page, method) {
   await page.locator(`.toggle [data-value="${method}"]`).click();
@@ -60,12 +60,13 @@ export const tests = {
       assert.ok(steps.length > 1 && steps.every((step) => step.trim() !== ""), method);
       methods.push({ word: method, namespace, steps, files: await downloadFiles(page, directory) });
     }
+    assert.ok(methods[0].steps.every((step) => !step.includes("kubectl create")), "Helm alone installs the exported chart");
     writeFileSync(join(directory, "commands.json"), JSON.stringify({ name: "orders", values: text, ways: methods }, null, 2));
     // Every file that a step names can be downloaded, and the Helm methods link to the instructions for installing rmq.
     assert.deepEqual(methods.map((entry) => Object.keys(entry.files)), [
-      ["manifests.yaml", "smoke-test.yaml"], ["values.yaml"], ["values.yaml"], ["manifests.yaml", "values.yaml", "application.yaml"]]);
-    assert.match(methods[3].files["application.yaml"], /^kind: Application$/m);
-    const chart = methods[1].steps.join().match(/rocketmq-\S+\.tgz/)[0];
+      [], ["manifests.yaml", "smoke-test.yaml"], ["values.yaml"], ["values.yaml"], ["manifests.yaml", "values.yaml", "application.yaml"]]);
+    assert.match(methods[4].files["application.yaml"], /^kind: Application$/m);
+    const chart = methods[2].steps.join().match(/rocketmq-\S+\.tgz/)[0];
     execFileSync("tar", ["-xzf", join(directory, chart), "-C", out]);
     execFileSync("diff", ["-r", "-x", ".helmignore", join(out, "rocketmq"), join(ROOT, "charts/rocketmq")]);
     for (const method of ["helm3", "helm4"]) {

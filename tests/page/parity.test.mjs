@@ -1,4 +1,4 @@
-// For every example, the web UI renders the same manifests as the native CLI.
+// For every example, the web UI renders the same manifests as the native CLI. Its chart is the same too.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -11,6 +11,7 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
     await openTab(page, "Install");
+    await page.locator('.toggle [data-value="kubectl"]').click();
     const names = readdirSync(join(ROOT, "examples")).filter((name) => name.endsWith(".yaml"));
     assert.ok(names.length >= 6);
     for (const name of names) {
@@ -20,6 +21,24 @@ export const tests = {
       const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: "Download manifests.yaml" }).click());
       const expected = execFileSync(rmq, ["render", "-f", join(ROOT, "examples", name)], { stdio: ["ignore", "pipe", "ignore"] });
       assert.ok(bytes.equals(expected), name);
+    }
+  },
+
+  "the first install method downloads the same chart as rmq render -o chart": async ({ serve, open, rmq, out, screenshot }) => {
+    const { page } = await open((await serve()).url);
+    await waitForResult(page);
+    await openTab(page, "Install");
+    // The second name gives paths that do not fit into a plain tar header.
+    for (const [example, name] of [["load-balancers", "rocketmq"], ["production", "orders-of-the-european-web-shop-x"]]) {
+      await chooseFromMenu(page, `[data-example="${example}"]`);
+      await page.getByLabel("Name", { exact: true }).fill(name);
+      await waitForResult(page);
+      const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: `Download ${name}-chart.tgz` }).click());
+      execFileSync("tar", ["-xzf", "-", "-C", out], { input: bytes });
+      const expected = join(out, `${name}-expected`);
+      execFileSync(rmq, ["render", name, "-f", join(ROOT, "examples", `${example}.yaml`), "-o", "chart", "--output-dir", expected], { stdio: "ignore" });
+      execFileSync("diff", ["-r", join(out, name), expected]);
+      await screenshot(page, `install-chart-${example}`);
     }
   },
 };

@@ -74,6 +74,7 @@ async function runTour({ page }, { rmq, open, out, screenshot }, title) {
 
   // The download matches the output of the native CLI.
   await openTab(page, "Install");
+  await page.locator('.toggle [data-value="kubectl"]').click();
   const all = await captureDownload(page, () => page.getByRole("button", { name: "Download manifests.yaml" }).click());
   assert.equal(all.name, "manifests.yaml");
   writeFileSync(join(out, `download-${title}.yaml`), all.bytes);

@@ -17,7 +17,51 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 
 {{/* The values for rmq, without the keys that belong to Helm or to this chart. */}}
 {{- define "rmq.values" -}}
-{{- omit .Values "global" "enabled" "fullnameOverride" | toYaml -}}
+{{- $values := omit .Values "global" "inheritGlobal" "enabled" "fullnameOverride" -}}
+{{- if .Values.inheritGlobal -}}
+{{- range include "rmq.globalDefaults" . | fromJson -}}
+{{- $values = mergeOverwrite (deepCopy $values) . -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $values -}}
+{{- end -}}
+
+{{/* The conventional keys of `global` that would change this cluster, each with the values that it implies, as JSON. */}}
+{{- define "rmq.globalDefaults" -}}
+{{- $own := include "rmq.given" .Values | fromJson -}}
+{{- $global := $own.global | default dict -}}
+{{- $defaults := dict -}}
+{{- if not ($own.image).registry -}}
+{{- if $global.imageRegistry -}}
+{{- $_ := set $defaults "imageRegistry" (dict "image" (dict "registry" $global.imageRegistry)) -}}
+{{- else if and (kindIs "map" $global.cattle) ($global.cattle).systemDefaultRegistry -}}
+{{- $_ := set $defaults "cattle.systemDefaultRegistry" (dict "image" (dict "registry" $global.cattle.systemDefaultRegistry)) -}}
+{{- end -}}
+{{- end -}}
+{{- if and $global.imagePullSecrets (not ($own.image).pullSecrets) -}}
+{{- $names := list -}}
+{{- range kindIs "slice" $global.imagePullSecrets | ternary $global.imagePullSecrets (list $global.imagePullSecrets) -}}
+{{- if kindIs "map" . -}}{{- $names = append $names .name -}}{{- else -}}{{- $names = append $names . -}}{{- end -}}
+{{- end -}}
+{{- with compact $names -}}
+{{- $_ := set $defaults "imagePullSecrets" (dict "image" (dict "pullSecrets" (uniq .))) -}}
+{{- end -}}
+{{- end -}}
+{{- $store := ($own.broker).persistence | default dict -}}
+{{- if and (eq ($store.type | default "claim") "claim") (not $store.storageClass) (not $store.existingClaim) -}}
+{{- $key := ternary "defaultStorageClass" "storageClass" (empty $global.storageClass) -}}
+{{- with get $global $key -}}
+{{- $_ := set $defaults $key (dict "broker" (dict "persistence" (dict "storageClass" .))) -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $defaults -}}
+{{- end -}}
+
+{{/* The keys of `global` that `inheritGlobal: true` would apply, separated by spaces. */}}
+{{- define "rmq.ignoredGlobals" -}}
+{{- if not .Values.inheritGlobal -}}
+{{- include "rmq.globalDefaults" . | fromJson | keys | sortAlpha | join " " -}}
+{{- end -}}
 {{- end -}}
 
 {{/* A mapping without its nulls, as JSON: null means that a value is unset. */}}
@@ -36,7 +80,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{/* The values merged with rmq's defaults, as JSON. */}}
 {{- define "rmq.complete" -}}
 {{- $defaults := .Files.Get "files/defaults.json" | fromJson -}}
-{{- mergeOverwrite $defaults (include "rmq.given" .Values | fromJson) | toJson -}}
+{{- mergeOverwrite $defaults (include "rmq.values" . | fromYaml | include "rmq.given" | fromJson) | toJson -}}
 {{- end -}}
 
 {{/* Whether a boolean, quoted or not, is true. */}}

@@ -5,5 +5,9 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "rmq.labels" . | nindent 4 }}
+  {{- with include "rmq.ignoredGlobals" . }}
+  annotations:
+    rmq.dev/ignored-global-values: {{ quote . }}
+  {{- end }}
 spec:
   {{- include "rmq.values" . | nindent 2 }}

@@ -28,6 +28,13 @@ impl LaunchError {
     pub(crate) fn print(&self, program: &str) {
         let _ = writeln!(std::io::stderr().lock(), "{program}: {self}");
     }
+
+    /// Prints the documents that make Helm 4 fail with this error.
+    pub(crate) fn print_for_helm4(&self, program: &str) -> std::io::Result<()> {
+        let mut stdout = std::io::stdout().lock();
+        stdout.write_all(rmq::output::helm4::failure(&format!("{program}: {self}")).as_bytes())?;
+        stdout.flush()
+    }
 }
 
 impl fmt::Display for LaunchError {

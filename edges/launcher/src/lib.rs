@@ -16,6 +16,7 @@ use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use rmq::output::helm4;
 use wasmtime::Engine;
 
 pub use error::LaunchError;
@@ -34,11 +35,13 @@ pub struct Invocation {
 pub fn main() -> ExitCode {
     let args: Vec<OsString> = std::env::args_os().collect();
     let name = args.first().map_or_else(|| "rmq".to_owned(), |arg| display_name(arg));
+    let is_helm4 = helm4::strip_flag(&args).is_some();
     match launch(args) {
         Ok(code) => ExitCode::from(code),
         Err(error) => {
             error.print(&name);
-            ExitCode::from(LaunchError::EXIT_CODE)
+            let is_shown_by_helm = is_helm4 && error.print_for_helm4(&name).is_ok();
+            if is_shown_by_helm { ExitCode::SUCCESS } else { ExitCode::from(LaunchError::EXIT_CODE) }
         }
     }
 }

@@ -41,6 +41,8 @@ exports! { start, Drop:
 exports! { later, Drop:
     /// Returns the commands that install a cluster.
     commands as commands;
+    /// Exports a cluster as a Helm chart, as `rmq render -o chart` does.
+    chart as chart;
     /// Explains the design decisions in one rendered object.
     reasons as reasons;
     /// Lists every field in the values schema, for the form.

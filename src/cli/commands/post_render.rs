@@ -129,7 +129,6 @@ fn read_input_and_config(
 }
 
 /// Writes the errors to the `--report` file, and returns them as `Err`.
-/// The file is needed because Helm 4 hides a post-renderer's stderr.
 fn write_report_and_fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(diagnostics.clone()))?;
     Err(diagnostics)

@@ -43,6 +43,11 @@ fn check_and_write_files(
 ) -> Result<(), Diagnostics> {
     fs::create_dir_all(directory).map_err(|error| file_write_error(directory, &error))?;
     files.iter().try_for_each(check)?;
+    write_files(directory, files)
+}
+
+/// Writes the files into an existing directory, or into its existing subdirectories.
+pub(super) fn write_files(directory: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
     temp_file::remove_stale(directory);
     let temp_files = files.iter().map(|file| {
         let write_error = |error| file_write_error(&directory.join(&file.name), &error);
@@ -79,7 +84,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
 ///
 /// Only regular files are opened, because opening a named pipe would block.
 /// `reason` completes the error "… already exists and …" for a file that `is_replaceable` rejects.
-fn ensure_replaceable(
+pub(super) fn ensure_replaceable(
     path: &Path,
     is_replaceable: impl FnOnce(&Path) -> bool,
     reason: &str,

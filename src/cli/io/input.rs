@@ -47,7 +47,7 @@ pub(crate) const CLUSTER_INPUT_LIMITS: InputLimits =
 pub(crate) const SNAPSHOT_LIMITS: InputLimits =
     InputLimits { max_bytes: crate::analysis::status::MAX_SNAPSHOT_BYTES as u64, ..TEXT_LIMITS };
 
-const STDIN_NAME: &str = "<stdin>";
+pub(crate) const STDIN_NAME: &str = "<stdin>";
 const MAX_STDIN_LINE_BYTES: u64 = 4096;
 
 /// Returns true if the path is `-`, which means stdin.

@@ -3,6 +3,7 @@
 //! The code must also run under WASI, so it uses no signals, and no terminal API except `is_terminal`.
 
 mod buffer;
+mod chart;
 mod directory;
 mod file;
 mod input;
@@ -23,11 +24,12 @@ use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
 use crate::sys::live;
 
+pub(crate) use chart::write_chart;
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
 pub(crate) use input::{
-    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, SNAPSHOT_LIMITS, TEXT_LIMITS, is_stdin, read, read_file,
-    read_file_prefix, read_stdin_line,
+    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, SNAPSHOT_LIMITS, STDIN_NAME, TEXT_LIMITS, is_stdin, read,
+    read_file, read_file_prefix, read_stdin_line,
 };
 pub(crate) use tree::search_directory;
 

@@ -7,16 +7,10 @@ use crate::cluster::RequestedRelease;
 use crate::diagnostic::Report;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::{self, Document, Object, Origin};
+use crate::render::helm::{self, HOOK_ANNOTATION};
 use crate::render::{Rendered, SOURCE_PREFIX, TEMPLATE_SOURCE_PREFIX, render_selected};
 use crate::values::Input;
 use crate::yaml::write;
-
-/// The annotation that makes an object a Helm hook. With the value `test`, Helm runs the object only on `helm test`.
-const HELM_HOOK_ANNOTATION: &str = "helm.sh/hook";
-/// The annotations that make the smoke test a Helm test hook, as in the `rmq` chart. Helm deletes the Job after it
-/// succeeds, or before the next run.
-const TEST_HOOK_ANNOTATIONS: [(&str, &str); 2] =
-    [(HELM_HOOK_ANNOTATION, "test"), ("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded")];
 
 /// The result of expanding a cluster.
 #[derive(Default)]
@@ -34,19 +28,18 @@ pub(super) fn expand(
     add_test_hook: bool,
 ) -> Report<ExpandedCluster> {
     let Report { value, mut diagnostics } = checked_cluster(sources, &[input], release);
-    let Some(mut cluster) = value else { return Report { value: None, diagnostics } };
+    let Some(cluster) = value else { return Report { value: None, diagnostics } };
     let mut take_objects = |report: Report<Vec<Rendered>>| {
         diagnostics.extend(report.diagnostics);
         report.value
     };
     let mut rendered = take_objects(render_selected(&cluster, &[]));
+    let node_ports = crate::cluster::node_ports::in_use(&cluster);
     if add_test_hook {
-        cluster.annotations.extend(TEST_HOOK_ANNOTATIONS.map(|(key, value)| (key.to_owned(), value.to_owned())));
-        let hook = take_objects(render_selected(&cluster, &["smoke-test".to_owned()]));
+        let hook = take_objects(helm::test_hook(cluster));
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();
-    let node_ports = crate::cluster::node_ports::in_use(&cluster);
     Report { value: rendered.map(|objects| ExpandedCluster { objects, node_ports }), diagnostics }
 }
 
@@ -68,8 +61,7 @@ pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[
 /// Returns true for an object that `helm test` runs.
 fn is_test_hook(object: &Object<'_>) -> bool {
     let annotations = object.node.get("metadata").and_then(|metadata| metadata.get("annotations"));
-    let hooks =
-        annotations.and_then(|annotations| annotations.get(HELM_HOOK_ANNOTATION)).and_then(|hook| hook.as_str());
+    let hooks = annotations.and_then(|annotations| annotations.get(HOOK_ANNOTATION)).and_then(|hook| hook.as_str());
     hooks.is_some_and(|hooks| hooks.split(',').any(|hook| hook.trim() == "test"))
 }
 

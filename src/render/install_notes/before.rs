@@ -30,6 +30,14 @@ pub(super) fn prerequisite_steps(cluster: &Cluster) -> Vec<Step> {
     all.into_iter().flatten().collect()
 }
 
+/// Helm creates the namespace itself, so its users need kubectl only to create Secrets in it first.
+pub(super) fn remove_unneeded_namespace_step(cluster: &Cluster, steps: &mut Vec<Step>) {
+    if !steps.iter().any(|step| step.text.contains("kubectl -n ")) {
+        let namespace_step = namespace_step(cluster);
+        steps.retain(|step| Some(step) != namespace_step.as_ref());
+    }
+}
+
 fn prerequisite_step(description: Localized, format_args: &[&str], commands: impl Into<String>) -> Step {
     step(Phase::Before, description, format_args, commands)
 }

@@ -14,13 +14,15 @@ use crate::i18n::{Language, Localized};
 use crate::macros::string_enum;
 
 pub use terminal::{ApplyCommands, next_steps};
+#[cfg(feature = "cli")]
+pub(crate) use tools::helm_upgrade_command;
 
 /// The instructions for installing a cluster with one tool.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InstallMethod {
     /// The identifier of the tool, such as `helm3`.
     pub word: &'static str,
-    /// The display name of the tool, such as `Helm 3`.
+    /// The display name of the tool, such as `Argo CD`.
     pub title: &'static str,
     /// The steps, in order. They assume that the values are in `values.yaml`.
     pub steps: Vec<Step>,
@@ -71,13 +73,17 @@ pub struct NodeCommands {
 pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
     let release = &cluster.release;
     let methods = [
+        ("helm", "Helm", tools::exported_chart_steps(release)),
         ("kubectl", "kubectl", tools::kubectl_steps(cluster)),
-        ("helm3", "Helm 3", tools::helm3_steps(release)),
-        ("helm4", "Helm 4", tools::helm4_steps(release)),
+        ("helm3", "Helm 3 + rmq", tools::helm3_steps(release)),
+        ("helm4", "Helm 4 + rmq", tools::helm4_steps(release)),
         ("argocd", "Argo CD", tools::argocd_steps(release)),
     ];
     let method = |(id, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
         let mut steps = before::prerequisite_steps(cluster);
+        if id == "helm" {
+            before::remove_unneeded_namespace_step(cluster, &mut steps);
+        }
         let (apply, verify): (Vec<Step>, Vec<Step>) =
             tool_steps.into_iter().partition(|step| step.phase == Phase::Apply);
         steps.extend(apply);

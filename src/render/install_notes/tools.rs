@@ -5,12 +5,23 @@ use crate::cluster::{Cluster, Release};
 use crate::i18n::Localized;
 use crate::render::shell_quote;
 
-/// The file name of the chart, both in a release and in the web UI's download.
+/// The file name of the post-renderer's chart, both in a release and in the web UI's download.
 const CHART_FILE_NAME: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
 /// The directory in which `cargo xtask install` puts the Helm 4 plugin.
 /// In Helm's default plugin directory, this plugin would break Helm 3's plugins.
 const HELM4_PLUGINS_DIR: &str = "~/.local/share/rmq/helm4";
+
+/// Returns the steps for the chart that the web UI exports. It needs neither `rmq` nor a plugin.
+pub(super) fn exported_chart_steps(release: &Release) -> Vec<Step> {
+    let description = Localized(
+        "Install the chart with Helm 3 or 4, or upgrade the release while all its brokers are ready. The chart contains \
+         these manifests, so download it again after every change. Keep your values for that",
+        "用 Helm 3 或 4 安装 chart，或在所有 Broker 就绪时升级 release。chart 中是当前的清单，每次修改后须重新下载，因此请保存好 values",
+    );
+    let install = helm_upgrade_command(release, &format!("./{}-chart.tgz", release.name));
+    vec![step(Phase::Apply, description, &[], install), helm_test_step(release)]
+}
 
 /// Returns the steps for kubectl. They use files downloaded from the web UI, because its users may not have `rmq`.
 pub(super) fn kubectl_steps(cluster: &Cluster) -> Vec<Step> {
@@ -36,7 +47,7 @@ pub(super) fn helm3_steps(release: &Release) -> Vec<Step> {
          `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
         "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
     );
-    let install = helm_upgrade_command(release, "--post-renderer rmq --post-renderer-args post-render");
+    let install = post_renderer_command(release, "--post-renderer rmq --post-renderer-args post-render");
     vec![step(Phase::Apply, description, &[], install), helm_test_step(release)]
 }
 
@@ -44,14 +55,12 @@ pub(super) fn helm3_steps(release: &Release) -> Vec<Step> {
 pub(super) fn helm4_steps(release: &Release) -> Vec<Step> {
     let description = Localized(
         "Install the chart, or upgrade the release while all its brokers are ready. `cargo xtask install` installs \
-         the post-renderer in this `HELM_PLUGINS` directory. Helm 4 hides post-renderer errors, so read them in \
-         `report.txt`",
+         the post-renderer in this `HELM_PLUGINS` directory",
         "安装 chart，或在所有 Broker 就绪时升级 release。\
-         `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
-         Helm 4 不显示它的错误信息，请查看 `report.txt`",
+         `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中",
     );
-    let upgrade = helm_upgrade_command(release, "--post-renderer rmq-post-renderer");
-    let install = format!("HELM_PLUGINS={HELM4_PLUGINS_DIR} RMQ_REPORT=report.txt {upgrade}");
+    let upgrade = post_renderer_command(release, "--post-renderer rmq-post-renderer");
+    let install = format!("HELM_PLUGINS={HELM4_PLUGINS_DIR} {upgrade}");
     vec![step(Phase::Apply, description, &[], install), helm_test_step(release)]
 }
 
@@ -84,14 +93,14 @@ fn argocd_application(release: &Release) -> String {
     )
 }
 
-/// Returns the `helm upgrade --install` command.
-fn helm_upgrade_command(release: &Release, post_renderer: &str) -> String {
-    format!(
-        "helm upgrade --install {name} ./{CHART_FILE_NAME} -n {namespace} --create-namespace -f values.yaml \
-         {post_renderer}",
-        name = shell_quote(&release.name),
-        namespace = shell_quote(&release.namespace)
-    )
+/// Returns the command that installs or upgrades the chart at the path `chart`.
+pub(crate) fn helm_upgrade_command(release: &Release, chart: &str) -> String {
+    let (name, namespace) = (shell_quote(&release.name), shell_quote(&release.namespace));
+    format!("helm upgrade --install {name} {} -n {namespace} --create-namespace", shell_quote(chart))
+}
+
+fn post_renderer_command(release: &Release, post_renderer: &str) -> String {
+    format!("{} -f values.yaml {post_renderer}", helm_upgrade_command(release, &format!("./{CHART_FILE_NAME}")))
 }
 
 /// Returns the `helm test` step.

@@ -5,8 +5,8 @@ use std::process::Output;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::process;
 use crate::testbed::Testbed;
+use crate::{manifest, process};
 
 /// The plugin name of the post-renderer in Helm 4.
 const POST_RENDERER_PLUGIN: &str = "rmq-post-renderer";
@@ -16,8 +16,6 @@ const POST_RENDERER_PLUGIN: &str = "rmq-post-renderer";
 pub struct Helm {
     /// `helm-3` or `helm-4`.
     pub name: &'static str,
-    /// Whether Helm shows the post-renderer's stderr. Helm 4 does not.
-    pub shows_renderer_errors: bool,
     /// The flags that select `rmq` as the post-renderer.
     post_renderer: Vec<String>,
     program: PathBuf,
@@ -52,8 +50,7 @@ impl Helm {
     pub fn v4(testbed: &Testbed) -> Result<Self> {
         let helm_tools = testbed.tools.helm()?;
         let post_renderer = ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec();
-        let helm =
-            Self { shows_renderer_errors: false, ..Self::new(testbed, "helm-4", &helm_tools.four, post_renderer)? };
+        let helm = Self::new(testbed, "helm-4", &helm_tools.four, post_renderer)?;
         if !helm.home.join("data/plugins").is_dir() {
             helm.run(&["plugin", "install", &helm_tools.post_renderer.display().to_string()])?;
         }
@@ -63,7 +60,6 @@ impl Helm {
     fn new(testbed: &Testbed, name: &'static str, program: &Path, post_renderer: Vec<String>) -> Result<Self> {
         Ok(Self {
             name,
-            shows_renderer_errors: true,
             post_renderer,
             program: program.to_owned(),
             home: testbed.scratch.dir(name)?,
@@ -72,12 +68,13 @@ impl Helm {
         })
     }
 
-    /// Runs Helm without the post-renderer and returns its stdout. Fails if Helm fails or prints a warning.
+    /// Runs Helm without the post-renderer and returns its stdout. Fails if Helm fails or prints a warning of its own.
     pub fn run(&self, args: &[&str]) -> Result<String> {
         let output = self.run_unchecked(args)?;
         ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), stderr_text(&output));
         let diagnostics = stderr_text(&output);
-        ensure!(!diagnostics.to_lowercase().contains("warn"), "{} {} warns: {diagnostics}", self.name, args.join(" "));
+        let is_helm_warning = |line: &str| line.to_lowercase().contains("warn") && !line.contains("rmq: warning[");
+        ensure!(!diagnostics.lines().any(is_helm_warning), "{} {} warns: {diagnostics}", self.name, args.join(" "));
         Ok(String::from_utf8(output.stdout)?)
     }
 
@@ -117,6 +114,14 @@ impl Helm {
         helm.env("KUBECONFIG", &self.kubeconfig).env("RMQ_REPORT", self.report_path());
         helm.output().with_context(|| format!("cannot start {}", self.name))
     }
+}
+
+/// Exports the cluster `name` as a chart, and returns the chart's directory.
+pub fn export_chart(testbed: &Testbed, name: &str, namespace: &str, args: &[&str]) -> Result<String> {
+    let directory = testbed.scratch.path(&format!("chart-{namespace}")).display().to_string();
+    let render = ["render", name, "-n", namespace, "-o", "chart", "--output-dir", &directory];
+    manifest::run_rmq(&testbed.tools, &[&render, args].concat(), "")?;
+    Ok(directory)
 }
 
 /// Parses multi-document YAML into objects, using a client-side dry run of `kubectl create`.

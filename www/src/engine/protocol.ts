@@ -277,6 +277,8 @@ export interface Calls {
   reasons: [{ cluster: ClusterInput; object: string }, Result<{ reasons: SettingRationale[] }>];
   /** Returns the steps of each install method. */
   commands: [{ cluster: ClusterInput }, Result<{ ways: InstallMethod[] }>];
+  /** Returns the files of the exported Helm chart. Each name is a path in the chart's archive. */
+  chart: [{ cluster: ClusterInput }, Result<{ files: { name: string; text: string }[] }>];
   /** Draws the map of a values file. `examples` marks its nodes as placeholders. */
   map: [{ cluster: ClusterInput; examples: boolean } & MapOptions, MapResponse];
   /** Draws the map of third-party manifests. */

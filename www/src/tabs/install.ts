@@ -18,10 +18,13 @@ export const install: Tab = { id: TAB_ID, title: "tabInstall", mode: "cluster", 
 
 const SMOKE_TEST_FILE = "smoke-test.yaml";
 
+/** The end of the exported chart's file name. The name of the post-renderer's chart ends with a version. */
+const EXPORTED_CHART_SUFFIX = "-chart.tgz";
+
 const ARGOCD_APPLICATION_FILE = "application.yaml";
 
 /** Finds file names in an installation step. Matches only files that the web UI can generate for download. */
-const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
+const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)[\w.-]+\.tgz/g;
 
 /** Each phase of an installation, in order, with the UI message for its heading. */
 const PHASE_TITLES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
@@ -107,7 +110,12 @@ class InstallView implements TabView {
     const cluster = toClusterInput(store.state);
     if (file === VALUES_FILE) return download(file, store.state.values);
     if (file === ARGOCD_APPLICATION_FILE) return download(file, step.text);
-    if (file.endsWith(".tgz")) return download(file, (await import("./chart")).buildChartArchive(), "application/gzip");
+    if (file.endsWith(".tgz")) {
+      const { buildChartArchive, POST_RENDERER_CHART } = await import("./chart");
+      const files = file.endsWith(EXPORTED_CHART_SUFFIX) ? (await engine.run("chart", { cluster }, file)).files : POST_RENDERER_CHART;
+      if (files !== undefined) download(file, buildChartArchive(files), "application/gzip");
+      return;
+    }
     const only = file === SMOKE_TEST_FILE ? ["smoke-test"] : [];
     const { output } = await engine.run("render", { cluster, only }, file);
     if (output !== undefined) download(file, output);

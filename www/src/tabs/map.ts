@@ -68,7 +68,7 @@ class MapView implements TabView {
   async #showPrerequisites({ state }: Preview): Promise<void> {
     const { engine, store, language, t } = this.#context;
     const { ways: installMethods = [] } = await engine.run("commands", { cluster: toClusterInput(state) }, "commands");
-    const prerequisites = installMethods[0]?.steps.filter((step) => step.phase === "before") ?? [];
+    const prerequisites = installMethods.find(({ word: id }) => id === "kubectl")?.steps.filter((step) => step.phase === "before") ?? [];
     const items = prerequisites.map((step) => h("li", {}, h("span", {}, ...renderInlineCode(language === "zh" ? step.aboutZh : step.about))));
     if (items.length === 0) return setChildren(this.#details);
     setChildren(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));

@@ -77,8 +77,9 @@ fn values_file() -> String {
 /// The comment at the top of the chart's values.yaml.
 const VALUES_HEADER: &str = "\
 # This file accepts every value in docs/values.md. After `version`, the most common keys are commented out, with
-# their defaults. Uncomment a block to set it. The chart adds one key:
+# their defaults. Uncomment a block to set it. The chart adds two keys:
 # fullnameOverride: orders   # the cluster name; defaults to the release name
+# inheritGlobal: true        # apply the registry, pull Secrets and StorageClass in `global`; defaults to false
 #
 ";
 
@@ -88,7 +89,13 @@ fn chart_values_schema() -> Result<String> {
         serde_json::from_str(&values::schema(Language::English)).context("the schema is not valid JSON")?;
     let properties = schema["properties"].as_object_mut().context("the schema has no properties")?;
     properties.extend(into_json_object(json!({
-        "global": {"description": "Global values from a parent chart; ignored here.", "type": ["object", "null"]},
+        "global": {"description": "Global values from a parent chart; see `inheritGlobal`.", "type": ["object", "null"]},
+        "inheritGlobal": {
+            "description": "Whether the registry, pull Secrets and StorageClass in `global` are the defaults of \
+                            `image.registry`, `image.pullSecrets` and `broker.persistence.storageClass`.",
+            "type": ["boolean", "null"],
+            "default": false,
+        },
         "enabled": {
             "description": "For a parent chart's `condition`. This chart ignores it.",
             "type": ["boolean", "null"],

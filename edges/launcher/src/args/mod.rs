@@ -4,7 +4,9 @@
 
 use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
+use std::path::PathBuf;
 
+use rmq::output::chart;
 use rmq::sys::live::{Query, Request};
 use rmq::values::schema::set;
 
@@ -56,6 +58,7 @@ pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
 pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
     let mut scanner = Scanner::from_invocation(invocation);
     scanner.scan_last_positional();
+    scanner.add_chart_directories();
     for (name, value) in &invocation.environment {
         // The argument table lists an environment variable as `$NAME`.
         let table_name = format!("${}", name.to_string_lossy());
@@ -192,6 +195,18 @@ impl<'a> Scanner<'a> {
     fn scan_last_positional(&mut self) {
         if let Some((kind, last_positional)) = self.lookup_arg_kind("last").zip(self.last_positional) {
             self.paths.extend(paths_in_value(kind, last_positional));
+        }
+    }
+
+    /// Grants the subdirectories of a chart for `render -o chart`, unless they are links that could lead elsewhere.
+    fn add_chart_directories(&mut self) {
+        let is_chart = ["o", "output"].iter().any(|flag| self.options.get(*flag).is_some_and(|value| value == "chart"));
+        let directory = self.paths.iter().find(|arg| arg.permission == Permission::WriteDirectory);
+        let Some(directory) = directory.filter(|_| is_chart).map(|arg| PathBuf::from(&arg.path)) else { return };
+        for path in chart::DIRECTORIES.map(|name| directory.join(name)) {
+            if !path.is_symlink() {
+                self.paths.push(PathArg { path: path.into(), permission: Permission::WriteDirectory });
+            }
         }
     }
 

@@ -23,6 +23,14 @@ fn every_file_argument_syntax_is_recognized() {
             &[("p1", Permission::Read), ("p2", Permission::Read), ("p3", Permission::Read)],
         ),
         ("rmq render --output-dir out", &[("out", Permission::WriteDirectory)]),
+        (
+            "rmq render -o chart --output-dir out",
+            &[
+                ("out", Permission::WriteDirectory),
+                ("out/files", Permission::WriteDirectory),
+                ("out/templates", Permission::WriteDirectory),
+            ],
+        ),
         ("rmq init --name x values.yaml", &[("values.yaml", Permission::Write)]),
         ("rmq init -- -f", &[("-f", Permission::Write)]),
         ("rmq coredns merge -f v Corefile", &[("v", Permission::Read), ("Corefile", Permission::Read)]),

@@ -46,7 +46,7 @@ struct InstallInstructions {
 /// One install method on the web UI's Install tab, such as Helm 4, with its commands in `steps`.
 #[derive(Debug, Deserialize)]
 struct InstallMethod {
-    /// The method's ID: `kubectl`, `helm3`, `helm4` or `argocd`.
+    /// The method's ID: `helm`, `kubectl`, `helm3`, `helm4` or `argocd`.
     word: String,
     namespace: String,
     steps: Vec<String>,
@@ -116,7 +116,7 @@ impl<'a> InstallTest<'a> {
         let method_id = self.method.word.as_str();
         match method_id {
             "kubectl" => self.run_kubectl_steps()?,
-            "helm3" | "helm4" => self.run_helm_steps()?,
+            "helm" | "helm3" | "helm4" => self.run_helm_steps()?,
             "argocd" => self.run_argo_cd_steps()?,
             other => bail!("nobody has tried `{other}`"),
         }
@@ -147,6 +147,9 @@ impl<'a> InstallTest<'a> {
     }
 
     fn run_helm_steps(&self) -> Result<()> {
+        if self.method.word == "helm" {
+            self.shell.run("helm lint --strict ./*-chart.tgz", EXIT_SUCCESS)?;
+        }
         for step in &self.method.steps {
             let printed = self.shell.run(step, EXIT_SUCCESS)?;
             if step.starts_with("helm test") {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use anyhow::{Context, Result, ensure};
+use rmq::render::shell_quote;
 use serde_json::Value;
 
 use crate::support::build::{self, Profile};
@@ -24,8 +25,6 @@ pub struct Fixture {
 /// A Helm version with its own home directory.
 pub struct Helm {
     pub name: &'static str,
-    /// False for Helm 4, which discards a post-renderer's stderr.
-    pub shows_post_renderer_errors: bool,
     program: PathBuf,
     home: PathBuf,
     rmq: PathBuf,
@@ -72,7 +71,7 @@ fn write_native_plugin(dir: &Path, rmq: &Path) -> Result<PathBuf> {
     let program = package.join("bin").join(POST_RENDERER_PLUGIN);
     std::fs::create_dir_all(package.join("bin"))?;
     std::fs::write(package.join("plugin.yaml"), dist::read_with_version("packaging/rmq-post-renderer.plugin.yaml")?)?;
-    std::fs::write(&program, format!("#!/bin/sh\nexec '{}' post-render \"$@\"\n", rmq.display()))?;
+    std::fs::write(&program, format!("#!/bin/sh\nexec '{}' \"$@\"\n", rmq.display()))?;
     std::fs::set_permissions(&program, std::fs::Permissions::from_mode(0o755))?;
     Ok(package)
 }
@@ -99,7 +98,6 @@ impl Helm {
             ["--post-renderer".to_owned(), package.join("bin").join(POST_RENDERER_PLUGIN).display().to_string()];
         Ok(Self {
             name: "helm-3",
-            shows_post_renderer_errors: true,
             program: go::ensure_installed("helm", go::HELM_3_PACKAGE, BuildMode::Unoptimised)?,
             home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
@@ -111,7 +109,6 @@ impl Helm {
     fn v4(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let helm = Self {
             name: "helm-4",
-            shows_post_renderer_errors: false,
             program: go::ensure_installed("helm", go::HELM_4_PACKAGE, BuildMode::Unoptimised)?,
             home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
@@ -185,6 +182,28 @@ impl Helm {
         let mut shell = common::helm::isolated_command("sh", &self.home);
         shell.args(["-ec", command_line]).env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
         Ok(shell.output()?)
+    }
+
+    /// Returns the flags that select the post-renderer, for [`Self::run_shell`].
+    pub fn post_renderer_flags(&self) -> String {
+        self.post_renderer_args.iter().map(|arg| shell_quote(arg)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Like [`Self::run_shell`], but fails unless the command succeeds. Returns its stdout and its stderr.
+    pub fn expect_success(&self, dir: &Path, command_line: &str) -> Result<(String, String)> {
+        let output = self.run_shell(dir, command_line)?;
+        let (stdout, stderr) = (String::from_utf8_lossy(&output.stdout).into_owned(), stderr_text(&output));
+        ensure!(output.status.success(), "{command_line}: {stdout}{stderr}");
+        Ok((stdout, stderr))
+    }
+
+    /// Fails unless a shell command fails, prints nothing to stdout, and has each of `texts` in its stderr.
+    pub fn expect_error(&self, dir: &Path, command_line: &str, texts: &[&str]) -> Result<()> {
+        let output = self.run_shell(dir, command_line)?;
+        let stderr = stderr_text(&output);
+        ensure!(!output.status.success() && output.stdout.is_empty(), "{command_line} was accepted: {stderr}");
+        ensure!(texts.iter().all(|text| stderr.contains(text)), "{command_line}: expected {texts:?} in\n{stderr}");
+        Ok(())
     }
 
     /// Returns the objects that `rmq render` prints for the same values.

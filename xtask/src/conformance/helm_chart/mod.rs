@@ -5,6 +5,9 @@
 mod changes;
 mod compare;
 mod docs;
+mod exported;
+mod findings;
+mod global;
 mod helm;
 mod parent;
 
@@ -26,6 +29,7 @@ pub fn run_quick() -> Result<()> {
     helm.lint(&fixture.chart)?;
     check_without_post_renderer(helm, &fixture.chart)?;
     check_examples(helm, &fixture.chart)?;
+    findings::run(helm, &fixture)?;
     check_invalid_values(helm, &fixture)
 }
 
@@ -51,6 +55,9 @@ fn check_chart(fixture: &Fixture) -> Result<()> {
             check_without_post_renderer(helm, &fixture.chart)?;
             check_examples(helm, &fixture.chart)?;
             check_invalid_values(helm, fixture)?;
+            findings::run(helm, fixture)?;
+            global::run(helm, fixture)?;
+            exported::run(helm, fixture)?;
             parent::run(helm, fixture)?;
             docs::run(helm, fixture)
         };
@@ -110,7 +117,6 @@ fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
 }
 
 /// Checks that Helm rejects schema violations, and that `rmq` rejects rule violations.
-/// Helm 4 hides `rmq`'s errors, so the check reads them from the report file.
 fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let report = fixture.dir.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {
@@ -118,8 +124,7 @@ fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
         let helm_stderr = helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", set], &report)?;
         let report_text = std::fs::read_to_string(&report)?;
         ensure!(report_text.contains(code), "--set {set}: the report lacks {code}:\n{report_text}");
-        let is_shown = helm_stderr.contains(code);
-        ensure!(is_shown == helm.shows_post_renderer_errors, "--set {set}: {} says\n{helm_stderr}", helm.name);
+        ensure!(helm_stderr.contains(code), "--set {set}: {} says\n{helm_stderr}", helm.name);
     }
     // The chart's schema must reject the misspelt key `replica` before `rmq` runs, so the report stays empty.
     std::fs::write(&report, "")?;

@@ -1,6 +1,7 @@
 //! Tests `--post-renderer`. The flag takes the plugin's name in Helm 4, and the path of the executable in Helm 3.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
@@ -23,14 +24,25 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     helm4.install_plugin(&package, &[])?.expect_success("install rmq-post-renderer")?;
     helm4.run(&["rmq-post-renderer"])?.expect_exit_code(1, "unknown command", "a post-renderer is not a command")?;
     check_cluster_expanded(fixture, &helm4, &flags)?;
-    // Helm 4 discards a post-renderer's stderr.
-    check_invalid_values_fail(&helm4, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
+    check_invalid_values_fail(&helm4, &flags)?;
+    check_launcher_error_is_shown(&package, &flags)?;
 
     let helm3 = Helm::new(HelmVersion::Three, "post-renderer")?;
     let program = package.join("bin/rmq-post-renderer");
     let flags = ["--post-renderer", program.to_str().context("a path is not valid UTF-8")?];
     check_cluster_expanded(fixture, &helm3, &flags)?;
-    check_invalid_values_fail(&helm3, &flags, |text| text.contains("RMQ404"))
+    check_invalid_values_fail(&helm3, &flags)
+}
+
+/// Helm 4 must show the launcher's own error for a package without its WebAssembly module.
+fn check_launcher_error_is_shown(package: &Path, flags: &[&str]) -> Result<()> {
+    let helm = Helm::new(HelmVersion::Four, "damaged-post-renderer")?;
+    let plugin = helm.plugins_dir().join("rmq-post-renderer");
+    std::fs::create_dir_all(plugin.join("bin"))?;
+    for file in ["plugin.yaml", "bin/rmq-post-renderer"] {
+        std::fs::copy(package.join(file), plugin.join(file))?;
+    }
+    helm.run(&[&HELM_TEMPLATE_ARGS[..], flags].concat())?.expect_exit_code(1, "rmq.cwasm", "a damaged package")
 }
 
 /// The `RocketMQCluster` must be replaced by its objects, and all other objects must be preserved.
@@ -77,12 +89,12 @@ fn value_after_prefix<'a>(document: &'a str, prefix: &str) -> Option<&'a str> {
     Some(without_comment.trim().trim_matches('"'))
 }
 
-/// With invalid values, Helm must fail and the report file must give the reason.
-fn check_invalid_values_fail(helm: &Helm, flags: &[&str], is_expected_stderr: fn(&str) -> bool) -> Result<()> {
+/// With invalid values, Helm must fail. Both Helm and the report file must give the reason.
+fn check_invalid_values_fail(helm: &Helm, flags: &[&str]) -> Result<()> {
     let report = helm.home().join("report.txt");
     let mut command = helm.command(&[&HELM_TEMPLATE_ARGS[..], flags, &["--set", "broker.replicas=1"]].concat());
     let actual = CommandResult::from_command(command.env("RMQ_REPORT", &report))?;
-    let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && is_expected_stderr(&actual.stderr);
+    let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && actual.stderr.contains("RMQ404");
     ensure!(is_failure, "an invalid cluster: exit code {:?}\n{}", actual.code, actual.stderr);
     let report = std::fs::read_to_string(&report).context("no report")?;
     ensure!(report.contains("RMQ404"), "the report does not say why:\n{report}");

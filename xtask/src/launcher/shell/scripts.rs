@@ -119,6 +119,13 @@ pub const ALL: &[Script] = &[
     ("rmq init -q closed/new.yaml", "permission denied"),
     ("LANG=zh_CN.UTF-8 rmq init -q | head -3", "code 0"),
     ("LC_ALL=zh_CN.UTF-8 rmq init -q new.yaml", "code 0"),
+    // An exported chart, whose second export deletes a stale file.
+    (
+        "rmq render -o chart --output-dir a/chart/ && cd a/chart && rmq render -ochart --output-dir . --set console.enabled=false; ls -R; cat Chart.yaml",
+        "templates:\nNOTES.txt",
+    ),
+    ("mkdir c; ln -s ../conf c/files; rmq render -o chart --output-dir c; ls c conf", "is a symbolic link"),
+    ("rmq post-render --helm4 --config nowhere.yaml < stream.yaml", "kind: InstallWithRmqPostRenderer"),
     ("rmq post-render stream.yaml --config mirror.yaml", "registry.example:5000/busybox"),
     (
         "rmq post-render --config mirror.yaml --report report.txt < stream.yaml; cat report.txt",

@@ -1,6 +1,7 @@
 //! The calls that the web UI loads on demand: cluster analysis, edits of the values, and editor assistance.
 
 pub(crate) mod addresses;
+pub(crate) mod chart;
 pub(crate) mod choices;
 pub(crate) mod client;
 pub(crate) mod commands;

@@ -1,5 +1,5 @@
-//! A cluster that Helm installs through the post-renderer runs, passes `helm test`, and keeps its messages when
-//! reinstalled.
+//! A cluster that Helm installs runs and passes `helm test`, through the post-renderer and from an exported chart. It
+//! keeps its Pods when the chart is switched, and its messages when reinstalled.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result};
 
 use super::CHART;
-use crate::helm::Helm;
+use crate::helm::{Helm, export_chart};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -39,22 +39,29 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-/// Installs and tests the chart, sends messages, and checks that they survive an uninstall and a second install.
+/// Installs, switches and tests the charts, sends messages, and checks that they survive an uninstall and a second install.
 fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurements) -> Result<()> {
     let testbed = Arc::clone(&release.testbed);
-    install(helm, &mut release, measured)?;
-    let namespace = release.namespace.clone();
-    Assertion::SmokeTest.label_error(helm.run(&[
-        "test",
-        Release::DEFAULT_NAME,
-        "-n",
-        &namespace,
-        "--timeout",
-        "4m",
-    ]))?;
+    let (name, namespace) = (Release::DEFAULT_NAME, release.namespace.clone());
+    let values = release.render_arguments().to_vec();
+    let values: Vec<&str> = values.iter().map(String::as_str).collect();
+    let exported = export_chart(&testbed, name, &namespace, &values)?;
+    let with_values = [&["upgrade", "--install", name, CHART, "-n", &namespace], &values[..]].concat();
+    let without_values = ["upgrade", "--install", name, &exported, "-n", &namespace, "--reset-values"];
+
+    Assertion::Helm.label_error(helm.run_with_post_renderer(&with_values))?;
+    await_and_test(helm, &mut release, measured)?;
     let (topic, journal) = send_test_messages(&release)?;
+    let pods = running_pods(&release)?;
+    Assertion::Helm.label_error(helm.run(&without_values))?;
+    await_and_test(helm, &mut release, measured)?;
+    Assertion::Helm.label_error(helm.run_with_post_renderer(&with_values))?;
+    await_and_test(helm, &mut release, measured)?;
+    let pods_after = running_pods(&release)?;
+    Assertion::Helm.check(pods == pods_after, || format!("the Pods {pods:?} became {pods_after:?}"))?;
     uninstall(helm, &release)?;
-    install(helm, &mut release, measured)?;
+    Assertion::Helm.label_error(helm.run(&without_values))?;
+    await_and_test(helm, &mut release, measured)?;
     let reader = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let audit = audit_topic(reader.driver(), &topic, &[journal], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
@@ -72,13 +79,19 @@ fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
     Ok((traffic.topic().to_owned(), sent.file))
 }
 
-/// Installs the chart through the post-renderer, and waits until the cluster is ready.
-fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
-    let mut args = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
-    args.extend(release.render_arguments().iter().map(String::as_str));
-    Assertion::Helm.label_error(helm.run_with_post_renderer(&args))?;
+/// Waits until the cluster is ready, and runs `helm test`.
+fn await_and_test(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
     release.applied = Instant::now();
-    harness::await_cluster_ready(release, measured)
+    harness::await_cluster_ready(release, measured)?;
+    let test = ["test", Release::DEFAULT_NAME, "-n", &release.namespace, "--timeout", "4m"];
+    Assertion::SmokeTest.label_error(helm.run(&test)).map(drop)
+}
+
+/// Returns the name and UID of each Pod that does not belong to a Job.
+fn running_pods(release: &Release) -> Result<Vec<String>> {
+    let mut pods = release.testbed.client().list("v1", "Pod", Some(&release.namespace))?;
+    pods.retain(|pod| pod["spec"]["restartPolicy"] == "Always");
+    Ok(pods.iter().map(|pod| format!("{} {}", pod["metadata"]["name"], pod["metadata"]["uid"])).collect())
 }
 
 /// Uninstalls the release, waits for its Pods to terminate, and checks that the PVCs remain bound.

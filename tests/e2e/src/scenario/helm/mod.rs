@@ -3,6 +3,7 @@
 //! All nodes are cordoned, so that no Pod starts: only the objects are checked. [`boot`] runs the Pods.
 
 pub mod boot;
+mod exported;
 mod objects;
 
 use anyhow::{Context, Result, ensure};
@@ -19,8 +20,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm",
-    description: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, and reject \
-            invalid calls",
+    description: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, switch \
+            to an exported chart and back, and reject invalid calls",
     tier: RunTier::Always,
     tools: &[Tool::Helm],
     run,
@@ -69,8 +70,10 @@ impl HelmTest<'_> {
         self.check_upgrade_idempotent(&installed)?;
         self.check_rejected_upgrade_harmless(&installed)?;
         self.upgrade_and_rollback(&installed)?;
+        self.switch_to_exported_chart_and_back()?;
         self.check_helm_test_job()?;
         self.uninstall(&installed)?;
+        self.check_release_size_warning()?;
         self.testbed.drain_namespace(self.namespace)?;
         Ok(without_renderer)
     }
@@ -106,9 +109,7 @@ impl HelmTest<'_> {
             .helm
             .expect_failure_with_post_renderer(&self.helm_args("install", &["--set", INVALID_VALUE_OVERRIDE]))?;
         ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
-        // Only some Helm versions pass the post-renderer's errors on to their own stderr.
-        let is_shown = rejected.stderr.contains("RMQ404");
-        ensure!(is_shown == self.helm.shows_renderer_errors, "Helm says:\n{}", rejected.stderr);
+        ensure!(rejected.stderr.contains("RMQ404"), "Helm shows no reason:\n{}", rejected.stderr);
         self.ensure_nothing_installed()
     }
 
@@ -159,7 +160,7 @@ impl HelmTest<'_> {
         let rejected = self
             .helm
             .expect_failure_with_post_renderer(&self.helm_args("upgrade", &["--set", INVALID_VALUE_OVERRIDE]))?;
-        ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
+        ensure!(rejected.stderr.contains("RMQ404"), "Helm shows no reason:\n{}", rejected.stderr);
         objects::ensure_unchanged(installed, &self.live_objects(installed)?)
     }
 
