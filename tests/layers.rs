@@ -287,12 +287,17 @@ fn every_template_is_embedded_and_none_disables_escaping() {
     let mut rendering = read("src/cluster/scripts.rs");
     rendering.extend(files_under("src/render/", ".rs").iter().map(|path| read(path)));
     let clients: String = files_under("src/clients/", ".rs").iter().map(|path| read(path)).collect();
+    let chart = read("src/output/chart/mod.rs");
     for path in files_under("templates/", "") {
         let name = path.trim_start_matches("templates/");
         let text: String = read(&path).split_whitespace().collect();
         assert!(!text.contains(concat!("|", "safe")), "{path} switches the escape off");
         if name.contains('/') {
-            let embedding_source = if name.starts_with("monitoring/") { &rendering } else { &clients };
+            let embedding_source = match name.split('/').next() {
+                Some("monitoring") => &rendering,
+                Some("chart") => &chart,
+                _ => &clients,
+            };
             assert!(embedding_source.contains(&format!("{path}\")")), "{path} is not embedded");
             continue;
         }

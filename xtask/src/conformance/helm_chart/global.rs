@@ -49,7 +49,8 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
             ensure!(manifest == own && !warnings.contains("RMQ017"), "{global} wins over own values: {warnings}");
         }
     }
-    let (_, warnings) = template("--set global.storageClass=a --set broker.persistence.type=emptyDir")?;
+    let (_, warnings) =
+        template("--set global.storageClass=a --set broker.persistence.type=emptyDir,acceptKnownDataLoss=true")?;
     ensure!(!warnings.contains("global."), "a StorageClass has no effect without PVCs: {warnings}");
     Ok(())
 }

@@ -17,8 +17,8 @@ impl HelmTest<'_> {
         let before = self.specs(&expected)?;
         let chart = export_chart(self.testbed, RELEASE, self.namespace, &VALUES)?;
         let to_exported = ["upgrade", RELEASE, &chart, "-n", self.namespace];
-        let reused = self.helm.expect_failure(&to_exported)?;
-        ensure!(reused.stderr.contains("--reset-values"), "reused values: {}", reused.stderr);
+        let with_old_values = self.helm.expect_failure(&to_exported)?;
+        ensure!(with_old_values.stderr.contains("--reset-values"), "reused values: {}", with_old_values.stderr);
         self.helm.run(&[&to_exported[..], &["--reset-values"]].concat())?;
         ensure!(self.specs(&expected)? == before, "the exported chart has changed a workload");
 
