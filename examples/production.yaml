@@ -22,6 +22,8 @@ topics:
 acl:
   enabled: true
   adminSecret: rocketmq-admin
+  # Changes to the users and their Secrets take effect without a restart. Users that are not listed are deleted.
+  sync: prune
   users:
   - name: orders
     secret: orders-account
@@ -55,3 +57,10 @@ metrics:
 # Some clouds provision no disk below 20Gi. A running cluster must keep its size, which is 1Gi by default.
 controller:
   size: 20Gi
+  resources: {requests: {memory: 384Mi}}
+
+# The default requests of these components and of the controllers do not cover their JVMs.
+namesrv:
+  resources: {requests: {memory: 384Mi}}
+console:
+  resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}

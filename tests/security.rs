@@ -50,8 +50,9 @@ fn the_provider_is_rendered_only_where_it_is_needed_or_requested() {
         ("version=5.5.0".to_owned(), &["broker", "proxy"][..]),
         ("version=5.3.3,mode=standalone".to_owned(), &["broker", "proxy"]),
         ("acl.enabled=false".to_owned(), &[]),
-        ("version=5.5.1".to_owned(), &[]),
-        (format!("version=5.5.1,{key}={PROVIDER}"), &["broker", "proxy"]),
+        ("version=5.5.1".to_owned(), &["broker", "proxy"]),
+        ("version=5.5.2".to_owned(), &[]),
+        (format!("version=5.5.2,{key}={PROVIDER}"), &["broker", "proxy"]),
         (format!("{key}=com.example.Provider"), &["proxy"]),
     ] {
         let objects = objects(ACL, &format!("--set proxy.enabled=true,{settings}"));
@@ -59,6 +60,7 @@ fn the_provider_is_rendered_only_where_it_is_needed_or_requested() {
         assert_eq!(components_with(&objects, "/lib/rmq-acl.jar"), expected, "{settings}");
         assert_eq!(components_with(&objects, "\"rmq-acl.jar\":").is_empty(), expected.is_empty(), "{settings}");
     }
+    assert_eq!(findings(&format!("{ACL}version: 5.5.2")), ["warning[RMQ712]"]);
     assert_eq!(components_with(&objects(ACL, "--only broker"), "\"rmq-acl.jar\":"), ["shared"]);
 }
 
@@ -140,7 +142,7 @@ fn plan_assesses_security_changes() {
         ("networkPolicy.clients=null", "every source can connect"),
         ("tls.verify=false", "no longer verify"),
         ("acl.enforce=false", "Access control is disabled"),
-        ("version=5.5.1", "The ACL provider is removed"),
+        ("version=5.5.2", "The ACL provider is removed"),
     ] {
         let new = rmq(&format!("render -f - --set {settings}"), PRODUCTION).success();
         let plan = Invocation::new(env!("CARGO_BIN_EXE_rmq"), ["plan", "old.yaml", "-", "--fail-on-unknown"]);
@@ -155,7 +157,7 @@ fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
     all.extend(objects(PRODUCTION, "--only smoke-test"));
     let containers: Vec<&Value> =
         all.iter().filter_map(|object| object["spec"]["template"]["spec"]["containers"].as_array()).flatten().collect();
-    assert_eq!(containers.len(), 9);
+    assert_eq!(containers.len(), 10);
     for container in containers {
         let text = container.to_string();
         assert!(text.contains("/run/tls-ca/ca.crt") && text.contains("\"/run/tls-ca\""), "{}", container["name"]);

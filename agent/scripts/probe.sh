@@ -3,6 +3,7 @@
 #   alive            succeeds while the broker responds
 #   in-sync, ready   succeeds while the broker is the master or in sync, or while the proxy has routes
 #   live             fails, with the reason, when the coordinator has requested a restart
+#   acl-sync         fails, with the reasons, unless every broker has the declared ACL users
 #   hand-over        if the broker is the master, waits for a switchover and the end of forwarding
 state=${RMQ_AGENT_STATE:-/tmp}
 
@@ -34,6 +35,12 @@ live)
   echo "$reason" 2> /dev/null > /dev/termination-log
   exit 1
   ;;
+acl-sync)
+  mapfile -t -n 6 lines 2> /dev/null < "$state/rmq-acl-sync" || { echo "the sync has not started yet" && exit 1; }
+  printf -v now '%(%s)T' -1
+  ((now - lines[0] <= 30)) || { echo "the sync has not run for $((now - lines[0])) s" && exit 1; }
+  ((${#lines[@]} == 1)) || { printf '%s\n' "${lines[@]:1}" && exit 1; }
+  ;;
 hand-over)
   reports alive || exit 0
   : > "$state/rmq-switchover"
@@ -45,7 +52,7 @@ hand-over)
   echo "the switchover did not finish within $SECONDS s"
   ;;
 *)
-  echo "usage: $0 alive | in-sync | ready | live | hand-over" >&2
+  echo "usage: $0 alive | in-sync | ready | live | acl-sync | hand-over" >&2
   exit 2
   ;;
 esac

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::code::AclUsers;
 use crate::cluster::reach::{Access, Position, Reach, Verdict};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
@@ -23,6 +24,8 @@ pub struct Connectivity {
     /// What blocks or restricts connections from each client position, in the order of [`CLIENT_POSITIONS`].
     pub(crate) obstacles: [RouteObstacles; 4],
     pub(crate) assumptions: Assumptions,
+    /// Known only from values.
+    pub(crate) acl_users: Option<AclUsers>,
 }
 
 /// Warnings about settings that had to be assumed. A sample client needs these settings, but the input omits them.

@@ -12,7 +12,7 @@ pub(crate) const PROVIDER_CLASS: &str = "dev.rmq.acl.DenyByDefaultProvider";
 impl Cluster {
     /// Returns `networkPolicy.clients`; `None` if every source may connect.
     pub(crate) fn allowed_clients(&self) -> Option<&Fact<Vec<AllowedClient>>> {
-        self.name_servers.process.workload.clients.as_ref()
+        self.resolved().clients.as_ref()
     }
 
     pub(crate) fn enforces_acl(&self) -> bool {
@@ -24,11 +24,11 @@ impl Cluster {
         self.brokers.config_entry(PROVIDER_KEY).filter(|entry| *entry.value != PROVIDER_CLASS)
     }
 
-    /// Returns true if the servers of a role load `rmq`'s ACL provider. On a version that denies by default, users can
-    /// request the provider by its class name.
+    /// Returns true if the servers of a role load `rmq`'s ACL provider. On an untested version, users can request
+    /// the provider by its class name.
     pub(crate) fn loads_acl_provider(&self, role: Role) -> bool {
         let is_requested = self.brokers.config_entry(PROVIDER_KEY).is_some_and(|entry| *entry.value == PROVIDER_CLASS);
-        let is_needed = self.acl.is_some() && self.version.allows_unchecked_requests();
+        let is_needed = self.acl.is_some() && self.version.is_tested_with_acl_provider();
         match role {
             Role::Broker => is_requested || (is_needed && self.custom_acl_provider().is_none()),
             Role::Proxy => self.proxies.is_some() && (is_requested || is_needed),

@@ -48,7 +48,7 @@ impl Cluster {
             _ if !self.has_agent() => false,
             Role::Broker => self.has_broker_agent() || joins_other_cluster,
             Role::Proxy => self.proxies.is_some(),
-            Role::Topics => self.topics.is_some(),
+            Role::Topics => self.topics.is_some() || self.acl_sync().is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
             Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
         }

@@ -37,7 +37,7 @@ impl Cluster {
             ConfigFile::Proxy if self.proxies.is_some() => &resolved.proxy_config,
             _ => return Vec::new(),
         };
-        located.iter().cloned().map(|[key, value]| ConfigEntry { key, value }).collect()
+        located.iter().cloned().map(|setting| ConfigEntry { key: setting.key, value: setting.value }).collect()
     }
 
     pub(crate) fn config_entry(&self, file: ConfigFile, key: &str) -> Option<ConfigEntry> {

@@ -7,6 +7,7 @@
 //! a [`Fact`].
 
 pub(crate) mod access_control;
+pub(crate) mod acl_users;
 pub(crate) mod agent;
 pub(crate) mod agent_command;
 pub(crate) mod config;
@@ -233,7 +234,7 @@ pub struct Image {
 
 impl Image {
     /// Returns `(reference with the mirror registry, upstream reference)`.
-    fn mirrored_and_original(&self) -> (String, String) {
+    pub(crate) fn mirrored_and_original(&self) -> (String, String) {
         (self.reference.clone(), self.origin.clone())
     }
 }

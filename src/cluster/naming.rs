@@ -95,6 +95,11 @@ suffixed! {
     toolbox = "-toolbox";
 }
 
+/// Returns the name of the ACL sync's Deployment and ConfigMap.
+pub(crate) fn acl_sync(release: &str) -> String {
+    format!("{release}-acl-sync")
+}
+
 /// Returns the name of a broker group's StatefulSet. The first group has no index in its name.
 pub fn broker_group(release: &str, group: u32) -> String {
     match group {

@@ -226,6 +226,30 @@ codes! {
     /// A patch removes a jar or script that Pods need, or `rmq` does not apply a part of a patch.
     /// Fix: add to lists instead of replacing them. To run without the agent, set `agent.enabled: false`.
     PATCH_REMOVES_JAR = 68 "patch-removes-jar";
+    /// `rmq lint --production`: brokers enforce no ACL, so any client can read, write and delete messages.
+    /// Fix: set `acl.enabled: true`, and remove `acl.enforce: false`.
+    PRODUCTION_WITHOUT_ACL = 70 "production-without-acl";
+    /// `rmq lint --production`: a user that you remove from the values keeps its access.
+    /// Fix: list every user in `acl.users`, and set `acl.sync: prune`.
+    PRODUCTION_WITHOUT_PRUNE = 71 "production-without-prune";
+    /// `rmq lint --production`: servers accept connections without TLS.
+    /// Fix: set `tls.enabled: true` and `tls.mode: required`.
+    PRODUCTION_WITHOUT_TLS = 72 "production-without-tls";
+    /// `rmq lint --production`: every Pod can reach the name servers, which have no authentication.
+    /// Fix: set `networkPolicy.enabled: true`, and list your applications in `networkPolicy.clients`.
+    PRODUCTION_WITHOUT_CLIENT_LIST = 73 "production-without-client-list";
+    /// `rmq lint --production`: the Dashboard has no login.
+    /// Fix: enable ACL, set `console.auth.existingSecret`, or set `console.enabled: false`.
+    PRODUCTION_OPEN_DASHBOARD = 74 "production-open-dashboard";
+    /// `rmq lint --production`: no alert reports a failed broker or a full disk.
+    /// Fix: set `metrics.alerts.enabled: true`.
+    PRODUCTION_WITHOUT_ALERTS = 75 "production-without-alerts";
+    /// `rmq lint --production`: the expected load is unknown, so the size of the volumes is unchecked.
+    /// Fix: set `traffic.perSecond` and `traffic.size`.
+    PRODUCTION_WITHOUT_TRAFFIC = 76 "production-without-traffic";
+    /// `rmq lint --production`: a newer `rmq` can upgrade RocketMQ, because the values name no version.
+    /// Fix: set `version` to the version that the cluster runs.
+    PRODUCTION_UNPINNED_VERSION = 77 "production-unpinned-version";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

@@ -8,6 +8,7 @@ use crate::analysis::connectivity;
 use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::analysis::lint::files::{address_findings, cap_at_warning};
 use crate::analysis::load::{discover, load, rendered};
+use crate::clients::code::AclUsers;
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
@@ -128,8 +129,8 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
         let (inventory, trees) = rendered::discover(objects);
         connectivity::access(&inventory, &trees, namespace)
     });
-    Report::ok(connectivity::for_values(Access::from(cluster), patched_connectivity, unpatched_access))
-        .prepend(cap_at_warning(&diagnostics))
+    let connectivity = connectivity::for_values(Access::from(cluster), patched_connectivity, unpatched_access);
+    Report::ok(Connectivity { acl_users: AclUsers::new(cluster), ..connectivity }).prepend(cap_at_warning(&diagnostics))
 }
 
 fn unknown_address_warning(inventory: &Inventory, component: &DiscoveredComponent) -> Option<Diagnostic> {

@@ -30,6 +30,7 @@ templates! {
     "_pod.yaml.j2",
     "_rollout.yaml.j2",
     "acl-provider.yaml.j2",
+    "acl-sync-deployment.yaml.j2",
     "agent.yaml.j2",
     "broker-statefulset.yaml.j2",
     "certificate.yaml.j2",

@@ -25,6 +25,7 @@ use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
 use environment::Templates;
 use objects::Object;
+pub(crate) use objects::generated_heap_mib;
 pub use objects::{UID, deadline};
 
 #[cfg(not(test))]

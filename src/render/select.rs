@@ -1,6 +1,6 @@
 //! Selects the objects to print, by `--only` and `agent.embed`.
 
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg, nearest};
 use crate::render::{self, Rendered};
 
@@ -18,6 +18,8 @@ pub(super) fn select_objects(cluster: &Cluster, objects: Vec<Rendered>, only: &[
     for object in &objects {
         if only.is_empty() || only.iter().any(|selector| object.component.matches(selector)) {
             roles.extend(object.component.role());
+            // The ACL sync mounts the same jar as the topics Job.
+            roles.extend((object.template == "acl-sync-deployment.yaml.j2").then_some(Role::Topics));
         }
     }
     roles.dedup();

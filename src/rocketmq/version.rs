@@ -48,11 +48,10 @@ impl Version {
         self >= Self::new(5, 3, 2)
     }
 
-    /// Returns true if ACL 2.0 allows a request for which it finds no permission to check.
-    ///
-    /// 5.5.1: `auth/.../AuthorizationEvaluator` denies such requests.
-    pub(crate) fn allows_unchecked_requests(self) -> bool {
-        self < Self::new(5, 5, 1)
+    /// Returns false for a version newer than those in `cargo xtask e2e acl-versions`. The ACL provider uses RocketMQ's
+    /// internal classes, so it could stop such a version from serving clients.
+    pub(crate) fn is_tested_with_acl_provider(self) -> bool {
+        self <= Self::new(5, 5, 1)
     }
 
     /// Returns true if an e2e scenario runs `broker.rollout.forward` on this version.

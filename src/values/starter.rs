@@ -65,6 +65,9 @@ pub(crate) enum Profile {
     Production,
 }
 
+/// Covers the default heap of a name server or a controller, and the JVM itself.
+const SMALL_JVM_RESOURCES: &str = "{requests: {memory: 384Mi}}";
+
 /// Generates the text of the starter values file.
 pub fn starter(options: &Starter) -> String {
     starter_with_profile(options, None, Profile::Basic)
@@ -110,11 +113,23 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
     if options.mode == Mode::Controller && matches!(options.storage, Storage::Claim(_)) {
         writer.write_section("controller");
         writer.write_string("controller.size", "20Gi");
+    } else if options.mode == Mode::Controller && profile == Profile::Production {
+        writer.write_section("controller");
+    }
+    if profile == Profile::Production {
+        if options.mode == Mode::Controller {
+            writer.write_field("", "controller.resources", SMALL_JVM_RESOURCES);
+        }
+        writer.write_section("namesrv");
+        writer.write_field("", "namesrv.resources", SMALL_JVM_RESOURCES);
     }
     writer.write_section("external");
     writer.write_string("external.type", options.external.as_str());
     writer.write_section("console");
     writer.write_default("console.enabled");
+    if profile == Profile::Production {
+        writer.write_field("", "console.resources", "{requests: {memory: 1Gi}, limits: {memory: 1Gi}}");
+    }
     writer.out.push('\n');
     writer.write_field(optional, "topics", "[{name: orders}]");
     if profile == Profile::Production {
@@ -237,6 +252,7 @@ impl StarterWriter {
         self.write_section("acl");
         self.write_field("", "acl.enabled", "true");
         self.write_string("acl.adminSecret", &format!("{}-admin", options.name));
+        self.write_string("acl.sync", "prune");
         self.write_section("acl.users");
         self.write_line(2, "- name: orders");
         self.write_line(4, "secret: orders-account");

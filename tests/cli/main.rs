@@ -5,6 +5,7 @@
 #![allow(clippy::disallowed_methods, reason = "tests do I/O")]
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, reason = "tests fail by panicking")]
 
+mod acl_sync;
 mod addresses;
 mod agent;
 mod chart;
@@ -26,6 +27,7 @@ mod inputs;
 mod io_failures;
 mod lint;
 mod lint_directory;
+mod lint_production;
 mod lint_report;
 mod live;
 mod markers;

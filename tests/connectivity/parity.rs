@@ -190,7 +190,14 @@ fn external_node_addresses(connectivity: &Connectivity) -> Vec<String> {
 /// Asserts that both results generate the same Java clients, and the same hosts file if the manifests yield one.
 fn assert_same_client_files(from_values: &Connectivity, from_manifests: &Connectivity, values: &str) {
     for position in CLIENT_LOCATIONS {
-        let java_client = |side: &Connectivity| code::program(side, code::language("java").unwrap(), position).value;
+        let java = code::language("java").unwrap();
+        let java_client = |side: &Connectivity| {
+            // Only values tell `program` which topic and consumer group an ACL user may use.
+            if from_values.access.has_accounts {
+                return code::files(&side.access, java, position).ok();
+            }
+            code::program(side, java, position).value
+        };
         assert_eq!(java_client(from_values), java_client(from_manifests), "{values}");
     }
     let hosts_lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();

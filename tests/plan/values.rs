@@ -48,8 +48,8 @@ fn ordinary_changes_are_assessed() {
         "{}",
         "{mode: replicated}",
         "{mode: standalone}",
-        "{proxy: {enabled: true}, acl: {enabled: true, adminSecret: a}, tls: {enabled: true, issuer: i}, networkPolicy: {enabled: true}, \
-         broker: {config: {authorizationProvider: dev.rmq.acl.DenyByDefaultProvider}}}",
+        "{proxy: {enabled: true}, acl: {enabled: true, adminSecret: a}, tls: {enabled: true, issuer: i}, networkPolicy: {enabled: true}}",
+        "{acl: {enabled: true, adminSecret: a, sync: prune, users: [{name: shop, secret: s}]}}",
     ];
     let changes = [
         r#"version="5.5.1""#,

@@ -45,6 +45,7 @@ pub(crate) fn connectivity(inventory: &Inventory, documents: &[Node], namespace:
     let policies = Policies::new(documents, topology.servers.len());
     let checker = ReachabilityChecker::new(&topology, &policies, &connections::find_blocked(&topology, &policies));
     Some(Connectivity {
+        acl_users: None,
         access,
         obstacles: CLIENT_POSITIONS.map(|position| checker.obstacles_from(position)),
         assumptions,
@@ -76,7 +77,7 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
             || Some(Obstacle { effect: ObstacleEffect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
         let obstacles =
             CLIENT_POSITIONS.map(|_| RouteObstacles { brokers: unknown(), remoting: unknown(), grpc: unknown() });
-        return Connectivity { access: declared, obstacles, assumptions: Assumptions::default() };
+        return Connectivity { access: declared, obstacles, assumptions: Assumptions::default(), acl_users: None };
     };
     let unpatched = unpatched.unwrap_or_else(|| rendered.access.clone());
     // The assumptions point into the rendered manifests, which users do not see, so their locations are removed.
@@ -86,6 +87,7 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
         access: values::merge(declared, &unpatched, rendered.access),
         obstacles: rendered.obstacles,
         assumptions,
+        acl_users: None,
     }
 }
 

@@ -4,6 +4,8 @@ use std::ops::Range;
 
 use super::Role;
 use super::shell::{self, Command, Terminator};
+use crate::cluster::acl_users::SYNC_COMPONENT;
+use crate::cluster::agent_command;
 use crate::k8s::view::Container;
 use crate::yaml::{FieldPath, Node};
 
@@ -18,7 +20,7 @@ pub struct StartCommand {
     pub has_command: bool,
     /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
     pub entrypoint_words: Vec<String>,
-    /// True if the container only runs `sleep` or `tail`, like a Pod that exists for `kubectl exec`.
+    /// True if the container is known to start no server: it runs only `sleep`, `tail` or `rmq`'s ACL sync.
     pub is_idle: bool,
 }
 
@@ -137,7 +139,8 @@ impl StartCommand {
     /// Reads a command line that is not a `sh -c` script.
     fn from_arguments(words: Vec<String>, has_command: bool) -> Self {
         let programs = parse_sole_command(&words).into_iter().collect();
-        let is_idle = is_idle_command(&words);
+        let agent_command = agent_command::arguments(words.iter().map(String::as_str)).and_then(|mut rest| rest.next());
+        let is_idle = is_idle_command(&words) || agent_command == Some(SYNC_COMPONENT);
         let entrypoint_words = if has_command { Vec::new() } else { words };
         Self { programs, line: None, has_command, entrypoint_words, is_idle }
     }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::lookup::{find_code, nearest_rule_name};
+use super::production;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::k8s::documents::{self, Document};
@@ -36,7 +37,8 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
     let mut warnings = Diagnostics::new();
     for ignore in files.iter().flat_map(|file| parse_ignores(*file, sources.text(*file))) {
         let source = ignore.location.source;
-        let mut is_used = false;
+        // The same file is also linted with `--production`, which has more findings.
+        let mut is_used = ignore.has_reason && ignore.codes.iter().any(|code| production::has_code(*code));
         // A directive without a reason suppresses nothing.
         if ignore.has_reason {
             for code in &ignore.codes {

@@ -21,6 +21,7 @@ mod model;
 mod policies;
 mod port_claims;
 mod port_clashes;
+pub(crate) mod production;
 pub(crate) mod rules;
 mod server;
 mod settings;

@@ -7,6 +7,7 @@
 //!
 //! **Invariant:** a change is harmless only if a rule says so. A change that no rule matches is "not assessed".
 
+mod access;
 mod agent;
 mod analysis;
 mod collector;
@@ -168,6 +169,7 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     let mut transition = workload::assess(&comparison, &mut collector);
     routing::assess(&comparison, &mut transition, &mut collector);
     objects::assess(&comparison, &mut transition, &mut collector);
+    access::assess(&comparison, &mut collector);
     topics::assess(&comparison, &mut collector);
     retention::assess(&comparison, &mut collector);
     quota::assess(&comparison, &mut collector);

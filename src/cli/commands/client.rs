@@ -7,7 +7,7 @@ use clap::{ArgMatches, Command};
 use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::clients::code::{self, File};
+use crate::clients::code::{self, AclUsers, File};
 use crate::cluster::reach::Position;
 use crate::diagnostic::{Diagnostic, Diagnostics, code as codes, msg};
 use crate::output::files::ManifestFile;
@@ -40,6 +40,7 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &language_names, language_help).required(true),
         flags::choice("from", "POSITION", Position::NAMES, from_help).required(true),
+        flags::option("user", "NAME", "Use a topic and a consumer group of this ACL user"),
         paths::mark_output_directory(flags::option("output-dir", "DIR", directory_help)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
@@ -47,7 +48,10 @@ fn define(command: Command) -> Command {
 
 /// Generates the sample client. Writes it to `--output-dir`, prints the one `--file`, or prints all files with headers.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let connectivity = inputs::load_connectivity(matches, session)?;
+    let mut connectivity = inputs::load_connectivity(matches, session)?;
+    if let Some((connectivity, name)) = connectivity.value.as_mut().zip(string_arg(matches, "user")) {
+        AclUsers::select(connectivity.acl_users.as_mut(), name)?;
+    }
     let language = string_arg(matches, "lang").and_then(code::language);
     let position = string_arg(matches, "from").and_then(Position::parse);
     // clap has already validated `--lang` and `--from`.

@@ -67,8 +67,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
             session.print_hint(&language::translate_lines(hint));
         }
         session.print_hint_message(&msg!(
-            "RocketMQ 5.5.0 lets every ACL user change broker settings and consumer groups. ACL 1.0 required `admin: \
-             true` for both."
+            "Only the administrator can change broker settings, topics and consumer groups. For a user that reads \
+             statistics, set `monitor: true`."
         ));
     }
     if values.is_empty() {

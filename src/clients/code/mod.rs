@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** programs in the same language differ only in addresses, comments and authentication.
 
+mod acl_user;
 mod languages;
 mod template;
 
@@ -14,6 +15,8 @@ use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::embedded::EmbeddedText;
 
+pub(crate) use acl_user::AclUsers;
+use acl_user::Choice;
 pub use languages::ALL;
 use template::Context;
 
@@ -133,7 +136,7 @@ pub fn language(name: &str) -> Option<&'static Language> {
 ///
 /// RMQ060 if such a client cannot reach the cluster; RMQ090 for a bug in a template.
 pub fn files(access: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
-    generate_files(access, language, &language.protocol.reach_from(access, position))
+    generate_files(access, language, &language.protocol.reach_from(access, position), None)
 }
 
 /// Returns the files of a program as [`files`] does, but also checks Services and NetworkPolicies.
@@ -169,11 +172,25 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
         let help = msg!("set `{}` to the real addresses when you run the client", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
-    generate_files(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
+    let choice = match connectivity.acl_users.as_ref().map(AclUsers::choose) {
+        Some(Ok(choice)) => Some(choice),
+        Some(Err(problem)) => {
+            warnings.extend(problem);
+            None
+        }
+        None => None,
+    };
+    generate_files(access, language, &reach, choice.as_ref())
+        .map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
 
 /// Generates the example project for one client library. `reach` has the addresses for the client's location.
-fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
+fn generate_files(
+    access: &Access,
+    language: &Language,
+    reach: &Reach,
+    choice: Option<&Choice>,
+) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
         return Err(unreachable_error(access, language, reach));
     }
@@ -181,11 +198,15 @@ fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result
         return Err(tls_unsupported_error(access, language));
     }
     let context = Context {
-        about: header_comment(access, language, reach),
+        about: header_comment(access, language, reach, choice),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
-        topic: access.topic.clone().unwrap_or_else(|| DEFAULT_TOPIC.to_owned()),
-        group: DEFAULT_CONSUMER_GROUP,
+        topic: choice
+            .map(|choice| &choice.topic)
+            .or(access.topic.as_ref())
+            .map_or(DEFAULT_TOPIC, String::as_str)
+            .to_owned(),
+        group: choice.map_or(DEFAULT_CONSUMER_GROUP, |choice| &choice.group).to_owned(),
         accounts: access.has_accounts,
         tls: uses_tls(access, language, reach),
         advice: troubleshooting_hints(access, reach),
@@ -247,7 +268,7 @@ fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
 }
 
 /// Returns the lines of the comment at the top of a sample client: how to run it, and what to set up first.
-fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<String> {
+fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: Option<&Choice>) -> Vec<String> {
     let release = &access.release;
     let location = match reach.position {
         Position::SameNamespace => "in the same namespace",
@@ -265,15 +286,21 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<St
             language.protocol.env_variable()
         ),
     ];
-    if access.has_accounts {
+    if let Some(Choice { user, secret, .. }) = choice {
+        lines.push(format!("Set RMQ_ACCESS_KEY={user}, and RMQ_SECRET_KEY to the password in the Secret {secret}."));
+    } else if access.has_accounts {
         let credentials = "Set RMQ_ACCESS_KEY and RMQ_SECRET_KEY to an ACL user's name and password";
         lines.push(format!("{credentials}; see `acl.users` in the values."));
     }
     if uses_tls(access, language, reach) {
         lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
-    if access.topic.is_none() {
-        lines.extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("Create the topic first: {command}")));
+    let undeclared_topic = match choice {
+        Some(choice) => Some(choice.topic.as_str()).filter(|_| !choice.is_topic_declared),
+        None => access.topic.is_none().then_some(DEFAULT_TOPIC),
+    };
+    if let Some(topic) = undeclared_topic {
+        lines.extend(topic_command(access, topic).map(|command| format!("Create the topic first: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("These broker names must resolve on the client's host:".to_owned());

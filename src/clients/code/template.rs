@@ -18,7 +18,7 @@ pub(super) struct Context {
     pub(super) server_list: String,
     pub(super) topic: String,
     /// The consumer group.
-    pub(super) group: &'static str,
+    pub(super) group: String,
     /// True if the client authenticates with ACL credentials.
     pub(super) accounts: bool,
     pub(super) tls: bool,

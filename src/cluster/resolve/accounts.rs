@@ -1,20 +1,48 @@
-//! Validates ACL users. This is not a lint rule, because source locations of users are available only while resolving.
+//! Resolves and validates ACL users. A lint rule would lack their source locations.
 
 use std::collections::BTreeSet;
 
-use super::ResolveInput;
-use crate::diagnostic::{Diagnostics, code, msg};
-use crate::values::{AccessRule, User};
+use super::{ResolveInput, drop_limited_default_requests, resolve_resources};
+use crate::cluster::{Cluster, Role};
+use crate::diagnostic::{Diagnostics, Message, code, msg};
+use crate::values::schema::{decode, defaults};
+use crate::values::{ACL_SYNC_WORKLOAD, AccessRule, AclSync, SyncMode, User, Workload};
+use crate::yaml::{Node, Value};
+
+/// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
+pub(super) fn acl_sync(input: &ResolveInput<'_>) -> Option<AclSync> {
+    let acl = &input.values.acl;
+    let mode = SyncMode::parse(input.yaml_node_at("acl.sync")?.as_str()?)?;
+    if !acl.enabled || mode == SyncMode::Create {
+        return None;
+    }
+    let mut monitors = BTreeSet::new();
+    for (index, user) in acl.users.iter().enumerate() {
+        if is_monitor(input, index) {
+            monitors.insert(user.name.clone());
+        }
+    }
+    let written = defaults::section_with_defaults(ACL_SYNC_WORKLOAD, input.yaml_node_at("aclSync"));
+    let workload: Workload = decode(&written).ok()?;
+    let mut resources = resolve_resources(input, "aclSync.resources", &workload.resources);
+    drop_limited_default_requests(input, &mut resources);
+    Some(AclSync { mode, monitors, workload, resources: resources.into() })
+}
+
+fn is_monitor(input: &ResolveInput<'_>, index: usize) -> bool {
+    let user = input.yaml_node_at("acl.users").and_then(Node::as_sequence).and_then(|users| users.get(index));
+    user.and_then(|user| user.get("monitor")).is_some_and(|monitor| monitor.value == Value::Bool(true))
+}
 
 /// If ACL is enabled, reports a missing `acl.adminSecret`, duplicate users and invalid rules.
-pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnostics: &mut Diagnostics) {
+pub(super) fn check_acl_users(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let acl = &input.values.acl;
     if !acl.enabled {
         return;
     }
     if acl.admin_secret.is_empty() {
         let is_admin = true;
-        let create_command = secret_command(namespace, "rocketmq-admin", is_admin);
+        let create_command = secret_command(&cluster.release.namespace, "rocketmq-admin", is_admin);
         let error = input.invalid_value("acl.enabled", "`acl.adminSecret` is required when ACL is enabled");
         let error = error.note("brokers, proxies and tools authenticate with the credentials in this Secret");
         diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", create_command)));
@@ -27,6 +55,46 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnos
             diagnostics.push(error.help("merge all rules of this user into one entry"));
         }
         check_acl_rules(input, index, user, diagnostics);
+        if cluster.acl_sync().is_none() {
+            check_user_without_sync(input, index, user, diagnostics);
+        } else if is_monitor(input, index) && !cluster.loads_acl_provider(Role::Broker) {
+            let field = input.field_fact(&format!("acl.users[{index}].monitor"), ());
+            let warning = field.warning(code::IGNORED_KEY, "a monitor gets no statistics without `rmq`'s ACL provider");
+            diagnostics.push(warning.help("fix the cause of warning RMQ712"));
+        }
+    }
+    check_sync(input, cluster, diagnostics);
+}
+
+fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let Some(sync) = cluster.acl_sync() else { return };
+    if !cluster.has_agent() {
+        let error = input.invalid_value("acl.sync", msg!("`acl.sync: {}` needs the agent", sync.mode.as_str()));
+        let error = error.note("`mqadmin` accepts passwords only as arguments, which other processes can read");
+        diagnostics.push(error.help("remove `agent.enabled: false`, or set `acl.sync: create`"));
+    }
+    if sync.mode == SyncMode::Prune && !input.loaded.is_set("acl.users") {
+        let error = input.invalid_value("acl.sync", "`acl.sync: prune` without `acl.users` would delete every user");
+        diagnostics.push(error.help("list your users in `acl.users`; to delete all of them, set `acl.users: []`"));
+    }
+}
+
+/// Reports what the brokers' own import of users cannot express.
+fn check_user_without_sync(input: &ResolveInput<'_>, index: usize, user: &User, diagnostics: &mut Diagnostics) {
+    let mut report = |field: String, message: Message| {
+        let error = input.invalid_value(&format!("acl.users[{index}].{field}"), message);
+        diagnostics.push(error.help("set `acl.sync: prune` or `acl.sync: update`; see docs/accounts.md"));
+    };
+    if is_monitor(input, index) {
+        report("monitor".to_owned(), msg!("`acl.sync: create` cannot create a monitor"));
+    }
+    for (rule_index, rule) in user.rules.iter().enumerate() {
+        for (key, name) in [("topic", &rule.topic), ("group", &rule.group)] {
+            if name.len() > 1 && name.ends_with('*') {
+                let message = msg!("`acl.sync: create` cannot create a rule for the prefix `{}`", name);
+                report(format!("rules[{rule_index}].{key}"), message);
+            }
+        }
     }
 }
 

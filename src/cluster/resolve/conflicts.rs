@@ -67,7 +67,8 @@ fn check_shared_name_servers(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 fn check_name_server_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut of_controllers = BTreeMap::new();
     if cluster.has_embedded_controllers() {
-        of_controllers.extend(cluster.resolved().controller_config.iter().map(|[key, value]| (key.as_str(), value)));
+        of_controllers
+            .extend(cluster.resolved().controller_config.iter().map(|setting| (setting.key.as_str(), &setting.value)));
     }
     for entry in cluster.config_entries(ConfigFile::NameServer) {
         if *entry.key == "kvConfigPath" && cluster.resolved().namesrv_persistence.is_some() {

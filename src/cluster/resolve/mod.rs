@@ -173,7 +173,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     conflicts::check(&input, &cluster, &mut diagnostics);
     storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
-    accounts::check_acl_users(&input, &cluster.release.namespace, &mut diagnostics);
+    accounts::check_acl_users(&input, &cluster, &mut diagnostics);
     clients::check_clients(&input, &mut diagnostics);
     topics::check_topics_and_groups(&input, &cluster, &mut diagnostics);
     reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
@@ -184,7 +184,10 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
 fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Resolved {
     let Values { agent, broker, namesrv, controller, proxy, init_resources, .. } = input.values;
     let config = |field, settings| {
-        brokers::config_entries(input, field, settings).into_iter().map(|entry| [entry.key, entry.value]).collect()
+        brokers::config_entries(input, field, settings)
+            .into_iter()
+            .map(|entry| values::LocatedSetting { key: entry.key, value: entry.value })
+            .collect()
     };
     let field = "broker.coordinator.resources";
     let written = defaults::section_with_defaults(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
@@ -202,8 +205,10 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Reso
         provisioned: storage::provisioned(input, cluster),
         namesrv_persistence: Some(namesrv.persistence.clone()).filter(|persistence| persistence.enabled),
         proxy_ingress: has_ingress.then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
-        coordinator_resources: [coordinator.requests, coordinator.limits],
-        init_resources: [init.requests, init.limits],
+        coordinator_resources: coordinator.into(),
+        init_resources: init.into(),
+        clients: clients::allowed_clients(input),
+        acl_sync: accounts::acl_sync(input),
     }
 }
 
@@ -284,20 +289,28 @@ fn resolve_process(
 ) -> Process {
     let mut resources = resolve_resources(input, &format!("{}.resources", role.section()), &workload.resources);
     if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
-        // Drop a default request if the user sets a limit, because the limit may be lower than that request.
-        // Kubernetes then defaults the request to the limit.
-        let Resources { requests, limits } = &mut resources;
-        requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
+        drop_limited_default_requests(input, &mut resources);
     }
     let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
-    let clients = if role == Role::NameServer { clients::allowed_clients(input) } else { None };
-    let mut workload = values::Workload { zones, clients, ..workload.clone() };
+    let mut workload = values::Workload { zones, ..workload.clone() };
     // Decoding the values drops source locations, which findings about these constraints need.
     for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
         constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));
     }
     Process { role, image, origin, memory: Memory { resources, jvm }, workload }
+}
+
+/// Drops a default request if the user sets a limit, because the limit may be lower than that request. Kubernetes then
+/// defaults the request to the limit.
+fn drop_limited_default_requests(input: &ResolveInput<'_>, Resources { requests, limits }: &mut Resources) {
+    requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
+}
+
+impl From<Resources> for values::LocatedResources {
+    fn from(Resources { requests, limits }: Resources) -> Self {
+        Self { requests, limits }
+    }
 }
 
 /// Adds the source location to each resource request and limit. `field` is their path, such as `broker.resources`.

@@ -137,6 +137,9 @@ impl UnusedKeyChecker<'_> {
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");
         }
+        if self.cluster.acl_sync().is_none() {
+            self.report(&["aclSync"], "the Deployment is rendered only with ACL, and `acl.sync: update` or `prune`");
+        }
         if !toolbox.enabled {
             self.report_section("toolbox", &[], "`toolbox.enabled` is false");
         }

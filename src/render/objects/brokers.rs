@@ -57,7 +57,7 @@ fn render_group(
     let mut files: Vec<ConfigMapFile> =
         group.members.iter().map(|member| config_file(cluster, group, member)).collect();
     files.push(logback.clone());
-    files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
+    files.extend(cluster.acl.iter().map(|_| credentials::users_file(cluster)));
     let checksum = network::checksum_annotation(&files);
     // This line is added only after the checksum is computed, so that a change to it restarts no broker.
     if let Some(line) = broker_config::deletion_batch_line(cluster) {
@@ -159,7 +159,8 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
     // With forwarding, the preStop hook takes up to 135 s instead of 45 s.
     let grace_period = GRACE_PERIOD_SECONDS + if cluster.forwards() { 90 } else { 0 };
     let anti_affinity = *cluster.brokers.anti_affinity;
-    let settings = PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
+    let settings =
+        PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid, selector: None };
     let extra_context = context! {
         headless => naming::headless(&name),
         config => config_map_name(cluster, &name),

@@ -51,7 +51,10 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
             .chain(copy_offsets)
             .collect(),
         env: tls::with_tls_env(cluster, env),
-        resources: resources::resources(cluster.resolved().coordinator_resources.each_ref()),
+        resources: resources::resources([
+            &cluster.resolved().coordinator_resources.requests,
+            &cluster.resolved().coordinator_resources.limits,
+        ]),
         mounts: mounts.collect(),
     };
     Some(helper_container(cluster, container))

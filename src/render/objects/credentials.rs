@@ -11,7 +11,7 @@ use super::pod::{self, Env};
 use crate::cluster::naming::MERGED_CONFIG_DIR;
 use crate::cluster::{Cluster, Role};
 use crate::render::subtree::{mapping, sequence};
-use crate::values::{AccessRule, Acl, Permission};
+use crate::values::{AccessRule, Acl, Permission, User};
 use crate::yaml;
 
 const SECRETS_DIR: &str = "/secrets";
@@ -79,7 +79,7 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     let config_secret = &cluster.brokers.config_secret;
     let has_config_secret = role == Role::Broker && !config_secret.is_empty();
     let config_source = has_config_secret.then(|| secret_projection(config_secret, "", &[CONFIG_SECRET_KEY]));
-    let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(acl, role));
+    let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(cluster, acl, role));
     let sources = acl_sources.chain(config_source);
     let acl_script = if cluster.acl.is_some() { CREDENTIALS_SCRIPT } else { "" };
     let config_script = if has_config_secret { CONFIG_SCRIPT } else { "" };
@@ -95,12 +95,21 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
 }
 
 /// Returns the Secret projections that a role needs. Only brokers need the ACL users' Secrets, to create those users.
-fn acl_secret_projections(acl: &Acl, role: Role) -> Vec<yaml::Value> {
-    let users = if role == Role::Broker { acl.users.as_slice() } else { &[] };
+fn acl_secret_projections(cluster: &Cluster, acl: &Acl, role: Role) -> Vec<yaml::Value> {
+    let users = if role == Role::Broker { imported_users(cluster) } else { &[] };
     let admin = secret_projection(&acl.admin_secret, "admin/", &["username", "password"]);
     let user_sources =
         users.iter().map(|user| secret_projection(&user.secret, &format!("{}/", user.name), &["password"]));
     [admin].into_iter().chain(user_sources).collect()
+}
+
+/// Returns the users that brokers create themselves. With the ACL sync there are none, so that a change of users
+/// restarts no broker, and no broker recreates a deleted user.
+fn imported_users(cluster: &Cluster) -> &[User] {
+    match &cluster.acl {
+        Some(acl) if cluster.acl_sync().is_none() => &acl.users,
+        _ => &[],
+    }
 }
 
 /// Returns the mount that replaces `conf/tools.yml`, from which `mqadmin` reads its credentials. The image's own file
@@ -122,9 +131,9 @@ fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value 
 
 /// Returns the ACL 1.0 file that lists the declared users. At each start, a 5.x broker creates missing users from this
 /// file, even on a new volume. Each `secretKey` holds the path of a password file, not the password.
-pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
+pub(super) fn users_file(cluster: &Cluster) -> ConfigMapFile {
     let mut text = String::from("accounts:\n");
-    for user in &acl.users {
+    for user in imported_users(cluster) {
         // Writing to a String cannot fail.
         let _ = writeln!(text, "- accessKey: \"{0}\"\n  secretKey: {0}/password\n  admin: false", user.name);
         write_permissions(&mut text, ["defaultTopicPerm", "topicPerms"], &user.rules, |rule| &rule.topic);
@@ -134,7 +143,7 @@ pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
 }
 
 /// Writes a user's permissions for either topics or consumer groups. `resource` returns the topic or consumer group of
-/// a rule. The default permission is that of the `*` rule, or `DENY` without such a rule.
+/// a rule. The default permission is that of the `*` rules, or `DENY` without such a rule.
 fn write_permissions(
     text: &mut String,
     [default_key, list_key]: [&str; 2],
@@ -146,7 +155,8 @@ fn write_permissions(
         Permission::Subscribe => "SUB",
         Permission::Both => "PUB|SUB",
     };
-    let default_permission = rules.iter().find(|rule| resource(rule) == "*").map_or("DENY", permission);
+    let defaults = rules.iter().filter(|rule| resource(rule) == "*").map(permission);
+    let default_permission = defaults.reduce(|all, next| if all == next { all } else { "PUB|SUB" }).unwrap_or("DENY");
     let _ = writeln!(text, "  {default_key}: {default_permission}");
     // The resource is empty if the rule is for the other resource type.
     let mut explicit_rules = rules.iter().filter(|rule| !["", "*"].contains(&resource(rule).as_str())).peekable();

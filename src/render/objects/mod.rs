@@ -1,6 +1,7 @@
 //! The objects of a cluster, their order, and the context of each template.
 
 mod acl_provider;
+mod acl_sync;
 mod agent;
 mod brokers;
 mod console;
@@ -46,6 +47,7 @@ pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};
 pub use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
+pub(crate) use spring_boot::generated_heap_mib;
 pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;
 
 /// An object that is about to be rendered.
@@ -73,6 +75,7 @@ pub(super) fn render_all(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Re
     monitoring::render(cluster, renderer)?;
     toolbox::render(cluster, renderer)?;
     topics::render(cluster, renderer)?;
+    acl_sync::render(cluster, renderer)?;
     policies::render(cluster, renderer)
 }
 

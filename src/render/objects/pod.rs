@@ -29,13 +29,23 @@ pub(super) struct PodSettings<'a> {
     pub(super) anti_affinity: AntiAffinity,
     pub(super) annotations: StringMap,
     pub(super) uid: i64,
+    /// The selector labels, if they are not those of `component`.
+    pub(super) selector: Option<StringMap>,
 }
 
 impl<'a> PodSettings<'a> {
     /// Returns the default Pod settings for a component.
     pub(super) fn new(process: &'a Process) -> Self {
         let (component, annotations) = (Component::Part(process.role), StringMap::new());
-        Self { component, process, grace_period: 30, anti_affinity: AntiAffinity::None, annotations, uid: UID }
+        Self {
+            component,
+            process,
+            grace_period: 30,
+            anti_affinity: AntiAffinity::None,
+            annotations,
+            uid: UID,
+            selector: None,
+        }
     }
 }
 
@@ -43,7 +53,7 @@ impl<'a> PodSettings<'a> {
 pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
     let workload = &settings.process.workload;
     let mut labels = workload.labels.clone();
-    labels.extend(pod_labels(cluster, settings.component));
+    labels.extend(settings.selector.unwrap_or_else(|| pod_labels(cluster, settings.component)));
     let mut annotations = workload.pod_annotations.clone();
     annotations.extend(settings.annotations);
     let is_broker = matches!(settings.component, Component::Broker(_));

@@ -76,6 +76,10 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
                 settings.insert(key.to_owned(), value.into());
             }
         }
+        if cluster.acl_sync().is_some() {
+            // A proxy answers from an outdated entry while it reloads it, so an idle user's entry must expire soon.
+            settings.extend(ACL_CACHE_KEYS.map(|key| (key.to_owned(), ACL_CACHE_SECONDS.into())));
+        }
         settings.extend(tls::proxy_settings(cluster));
         settings.extend(settings_from_values(cluster));
     }
@@ -212,3 +216,6 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
         ..ContainerSettings::default()
     }
 }
+
+const ACL_CACHE_KEYS: [&str; 2] = ["aclCacheExpiredSeconds", "userCacheExpiredSeconds"];
+const ACL_CACHE_SECONDS: u32 = 60;

@@ -105,9 +105,7 @@ impl<'a> ConfigFiles<'a> {
 /// Returns the value of `JAVA_TOOL_OPTIONS`.
 pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String {
     let mut options = vec!["-Duser.home=/tmp".to_owned(), format!("-Duser.timezone={}", cluster.timezone)];
-    if !may_have_user_heap(files.process) {
-        options.push(format!("-Xmx{}m", heap_mib(files.process)));
-    }
+    options.extend(generated_heap_mib(files.process).map(|heap| format!("-Xmx{heap}m")));
     // TCP probes still pass when the heap is exhausted.
     options.push("-XX:+ExitOnOutOfMemoryError".to_owned());
     // The embedded RocketMQ client has its own log files. A 4.9 client reads the first option, a 5.x client the second.
@@ -121,6 +119,11 @@ pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String 
 /// Selects the rendered Logback file, unless the user's `extraEnv` selects another one.
 pub(super) fn with_logging_env(files: &ConfigFiles<'_>, env: Env) -> Env {
     env.set_default("LOGGING_CONFIG", &files.absolute_path(LOGBACK_FILE), &files.process.workload.extra_env)
+}
+
+/// Returns the heap of a Spring Boot application, unless the user's `extraEnv` may size it.
+pub(crate) fn generated_heap_mib(process: &Process) -> Option<u64> {
+    (!may_have_user_heap(process)).then(|| heap_mib(process))
 }
 
 fn heap_mib(process: &Process) -> u64 {

@@ -5,7 +5,7 @@ use minijinja::context;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::{ObjectRenderer, agent, java, tls, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
-use crate::cluster::{Cluster, Role, Topics, naming, scripts};
+use crate::cluster::{Cluster, Process, Role, Topics, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
@@ -28,9 +28,8 @@ fn permission(access: TopicAccess) -> &'static str {
     }
 }
 
-/// Sizes the Java agent's heap to fit the Job's memory limit, unless the user sets `RMQ_AGENT_HEAP`.
-fn with_agent_heap(topics: &Topics, env: Env) -> Env {
-    let process = &topics.process;
+/// Sizes the Java agent's heap to fit the container's memory limit, unless the user sets `RMQ_AGENT_HEAP`.
+pub(super) fn with_agent_heap(process: &Process, env: Env) -> Env {
     let limit_mib = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);
     let heap = limit_mib.saturating_sub(JVM_OVERHEAD_MIB).clamp(MIN_HEAP_MIB, agent::LARGE_HEAP_MIB);
     env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
@@ -67,7 +66,7 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     ContainerSettings {
         command: agent::command(cluster, Role::Topics),
         args: ["topics".to_owned()].into_iter().chain(lines).collect(),
-        env: with_agent_heap(topics, tls::with_tls_env(cluster, env)),
+        env: with_agent_heap(&topics.process, tls::with_tls_env(cluster, env)),
         ..ContainerSettings::default()
     }
 }

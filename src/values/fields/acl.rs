@@ -1,7 +1,41 @@
 //! ACL users and their permissions.
 
+use super::common::{AGENT_RESOURCES, COMMON};
 use crate::values::Permission;
-use crate::values::schema::{Kind, format};
+use crate::values::schema::{Field, Fields, Kind, format};
+
+/// How far brokers follow `acl.users`. Each mode includes the one before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SyncMode {
+    /// Brokers create missing users at startup.
+    Create,
+    /// The rules and passwords of the listed users are kept equal to the values.
+    Update,
+    /// Ordinary users that are not listed are deleted.
+    Prune,
+}
+
+impl SyncMode {
+    const NAMES: &[&str] = &[Self::Create.as_str(), Self::Update.as_str(), Self::Prune.as_str()];
+
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Create => "create",
+            Self::Update => "update",
+            Self::Prune => "prune",
+        }
+    }
+
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        [Self::Create, Self::Update, Self::Prune].into_iter().find(|mode| mode.as_str() == text)
+    }
+}
+
+/// The fields of `aclSync`: resources, metadata and scheduling.
+pub(super) const ACL_SYNC_FIELDS: Fields = &[AGENT_RESOURCES, COMMON.split_at(8).0];
+
+/// The fields from which `aclSync` is decoded as a `Workload`.
+pub(crate) const ACL_SYNC_WORKLOAD: Fields = &[AGENT_RESOURCES, COMMON];
 
 section! {
     /// The ACL settings.
@@ -18,9 +52,17 @@ section! {
         "Whether servers check requests. Set it to false only while you enable ACL on a running cluster: see \
          docs/security.md.",
         "服务端是否检查请求。仅在为运行中的集群启用 ACL 期间设为 false：见 docs/zh/security.md。";
+    + Field::new(
+        "sync",
+        Kind::Choice { default: "create", words: SyncMode::NAMES },
+        "How far brokers follow `users`. `create` only creates missing users, when a broker starts. `update` also \
+         applies changed rules and passwords, without a restart. `prune` also deletes users that are not listed.",
+        "Broker 在多大程度上遵循 `users`。`create` 只在 Broker 启动时创建缺少的用户；`update` 还会应用规则和密码的变更，\
+         且无需重启；`prune` 还会删除未列出的用户。",
+    );
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
-        "ACL users for clients. Brokers create missing users at startup, but never update existing ones.",
-        "客户端使用的 ACL 用户。Broker 启动时创建缺少的用户，但不会修改已有的用户。";
+        "ACL users for clients. `sync` says which changes to them take effect.",
+        "客户端使用的 ACL 用户。哪些变更会生效由 `sync` 决定。";
 }
 
 section! {
@@ -35,17 +77,25 @@ section! {
     "rules" rules: Vec<AccessRule> = Kind::Rows(&[AccessRule::FIELDS]),
         "The ACL user's permissions. A consumer needs one rule for its topic and one for its consumer group.",
         "该 ACL 用户的全部权限。消费者需要一条针对主题的规则和一条针对消费组的规则。";
+    + Field::new(
+        "monitor",
+        Kind::Switch(false),
+        "Whether the user may read statistics and list all topics and consumer groups, but no messages, users or \
+         broker settings. Requires `acl.sync: update` or `prune`.",
+        "该用户能否读取统计信息、列出所有主题和消费组；不含消息、用户和 Broker 配置。需要 `acl.sync: update` 或 `prune`。",
+    );
 }
 
 section! {
     /// A permission of an ACL user on one topic or consumer group. A rule sets either `topic` or `group`, not both.
     AccessRule;
     "topic" topic: String = Kind::optional_text(&format::RESOURCE),
-        "The topic that the rule applies to, or `*` for all topics.",
-        "主题名；`*` 表示所有主题。";
+        "The topic that the rule applies to, or `*` for all. A prefix such as `pay*` requires `acl.sync: update` or \
+         `prune`.",
+        "主题名；`*` 表示全部。`pay*` 这样的前缀需要 `acl.sync: update` 或 `prune`。";
     "group" group: String = Kind::optional_text(&format::RESOURCE),
-        "The consumer group that the rule applies to, or `*` for all. Set either `topic` or `group`, not both.",
-        "消费组名；`*` 表示全部。每条规则只写主题或消费组之一。";
+        "The consumer group that the rule applies to, a prefix, or `*` for all. Set either `topic` or `group`.",
+        "消费组名或前缀；`*` 表示全部。每条规则只写主题或消费组之一。";
     "allow" allow: Permission = Kind::Choice { default: "pubSub", words: Permission::NAMES },
         "The permission to grant: produce (`pub`), consume (`sub`) or both (`pubSub`).",
         "授予的权限：生产（`pub`）、消费（`sub`），或两者皆可（`pubSub`）。";

@@ -33,11 +33,7 @@ section! {
         /// For brokers, these are settings of the whole cluster. `cluster::resolve` sets them.
         #[doc(hidden)]
         #[serde(skip)]
-        resolved: Box<super::Resolved>,
-        /// For name servers, this is `networkPolicy.clients`. `cluster::resolve` sets it.
-        #[doc(hidden)]
-        #[serde(skip)]
-        clients: Option<Fact<Vec<super::AllowedClient>>>
+        resolved: Box<super::Resolved>
     };
     "labels" labels: StringMap = LABELS_KIND,
         "Extra labels for the component's objects and Pods.",

@@ -1,12 +1,13 @@
 //! Cluster-wide fields.
 
+use super::acl::ACL_SYNC_FIELDS;
 use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES};
 use super::patches::PATCH_FIELDS;
 use super::{
     Acl, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,
     NetworkPolicy, Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob, Traffic,
 };
-use crate::values::schema::{Kind, format};
+use crate::values::schema::{Field, Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -93,6 +94,12 @@ section! {
     "acl" acl: Acl = Kind::Section(&[Acl::FIELDS]),
         "Authentication and authorization for clients. See docs/accounts.md.",
         "客户端的认证与授权：见 docs/zh/accounts.md。";
+    + Field::new(
+        "aclSync",
+        Kind::Section(ACL_SYNC_FIELDS),
+        "The Deployment that applies `acl.users` to running brokers, with `acl.sync: update` or `prune`.",
+        "在 `acl.sync` 为 `update` 或 `prune` 时，把 `acl.users` 应用到运行中 Broker 的 Deployment。",
+    );
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
         "TLS for client connections and between components. See docs/tls.md.",
         "客户端连接以及集群内部连接的 TLS：见 docs/zh/tls.md。";

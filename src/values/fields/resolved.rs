@@ -1,16 +1,34 @@
 //! Values that the cluster model needs, but that its released structs have no field for.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Agent, NamesrvPersistence, ProxyIngress};
+use super::{Agent, AllowedClient, NamesrvPersistence, ProxyIngress, SyncMode, Workload};
 use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
 
-/// The key and the value of each line in a config file.
-pub(crate) type LocatedConfig = Vec<[Fact<String>; 2]>;
+/// One line of a config file.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct LocatedSetting {
+    pub(crate) key: Fact<String>,
+    pub(crate) value: Fact<String>,
+}
 
 /// The requests and the limits of a container.
-pub(crate) type LocatedResources = [BTreeMap<String, Fact<Quantity>>; 2];
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct LocatedResources {
+    pub(crate) requests: BTreeMap<String, Fact<Quantity>>,
+    pub(crate) limits: BTreeMap<String, Fact<Quantity>>,
+}
+
+/// The Deployment that applies `acl.users` to running brokers.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct AclSync {
+    pub(crate) mode: SyncMode,
+    /// The names of the users with `monitor: true`.
+    pub(crate) monitors: BTreeSet<String>,
+    pub(crate) workload: Workload,
+    pub(crate) resources: LocatedResources,
+}
 
 /// `cluster::resolve` stores this in the brokers' `Workload`.
 #[doc(hidden)]
@@ -19,9 +37,9 @@ pub struct Resolved {
     pub(crate) agent: Option<Fact<Agent>>,
     /// `broker.rollout.forward`, if it is true.
     pub(crate) forward: Option<Fact<()>>,
-    pub(crate) namesrv_config: LocatedConfig,
-    pub(crate) controller_config: LocatedConfig,
-    pub(crate) proxy_config: LocatedConfig,
+    pub(crate) namesrv_config: Vec<LocatedSetting>,
+    pub(crate) controller_config: Vec<LocatedSetting>,
+    pub(crate) proxy_config: Vec<LocatedSetting>,
     /// The existing PVC of each broker group that has one.
     pub(crate) existing_claims: BTreeMap<u32, Fact<String>>,
     pub(crate) controller_class: String,
@@ -31,4 +49,7 @@ pub struct Resolved {
     pub(crate) proxy_ingress: Option<Fact<ProxyIngress>>,
     pub(crate) coordinator_resources: LocatedResources,
     pub(crate) init_resources: LocatedResources,
+    /// `networkPolicy.clients`, unless every source may connect.
+    pub(crate) clients: Option<Fact<Vec<AllowedClient>>>,
+    pub(crate) acl_sync: Option<AclSync>,
 }

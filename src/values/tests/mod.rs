@@ -51,7 +51,12 @@ fn the_field_table_matches_the_structs() {
         let values = Values::deserialize(&tree).expect("values");
         let serialized = serde_json::to_value(&values).expect("JSON");
         let mut expected = as_json(&tree);
-        // `Coordinator` is `Copy`, so `cluster::resolve` reads its resources from the tree.
+        // The released structs cannot gain these fields, so `cluster::resolve` reads them from the tree.
+        expected.as_object_mut().expect("a section").remove("aclSync");
+        expected["acl"].as_object_mut().expect("a section").remove("sync");
+        for user in expected["acl"]["users"].as_array_mut().expect("a list") {
+            user.as_object_mut().expect("a user").remove("monitor");
+        }
         expected["broker"]["coordinator"].as_object_mut().expect("a section").remove("resources");
         assert_eq!(serialized, expected);
     }

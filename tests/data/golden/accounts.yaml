@@ -658,7 +658,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: c431a0fa9aaf2153bbf2ea64257bfa49451d22165a2523d0b3377766bf8b9508
+  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -680,7 +680,7 @@ metadata:
 immutable: true
 binaryData:
   # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
-  # SHA-256: a0ef6338cae89154952e3db6ffca20818ca309542485c00afdae1b1106b48c2e
+  # SHA-256: "20a4ca547d5095b733005a65e533a52f07728836e6a45def7ed39b1d1d16cdaf"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---

@@ -215,7 +215,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -565,7 +565,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -664,7 +664,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: c431a0fa9aaf2153bbf2ea64257bfa49451d22165a2523d0b3377766bf8b9508
+  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -686,7 +686,7 @@ metadata:
 immutable: true
 binaryData:
   # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
-  # SHA-256: a0ef6338cae89154952e3db6ffca20818ca309542485c00afdae1b1106b48c2e
+  # SHA-256: "20a4ca547d5095b733005a65e533a52f07728836e6a45def7ed39b1d1d16cdaf"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---
@@ -884,15 +884,6 @@ data:
     </configuration>
   users.yml: |
     accounts:
-    - accessKey: "orders"
-      secretKey: orders/password
-      admin: false
-      defaultTopicPerm: DENY
-      topicPerms:
-      - "orders=PUB|SUB"
-      defaultGroupPerm: DENY
-      groupPerms:
-      - "orders-readers=SUB"
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -977,7 +968,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: cd6867f9bb784f9870a9848fa9789ea0
+        rmq.dev/config-checksum: "97589a5651ccd674398ea1aa27ba82c0"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1293,11 +1284,6 @@ spec:
                 path: admin/username
               - key: password
                 path: admin/password
-          - secret:
-              name: orders-account
-              items:
-              - key: password
-                path: orders/password
       - name: credentials
         emptyDir:
           medium: Memory
@@ -1371,6 +1357,7 @@ metadata:
 data:
   rmq-proxy.json: |
     {
+      "aclCacheExpiredSeconds": 60,
       "authenticationEnabled": "true",
       "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider",
       "authorizationEnabled": "true",
@@ -1394,7 +1381,8 @@ data:
       "tlsKeyPath": "/run/tls/tls.key",
       "tlsTestModeEnable": false,
       "topicRouteServiceCacheRefreshSeconds": 3,
-      "useEndpointPortFromRequest": true
+      "useEndpointPortFromRequest": true,
+      "userCacheExpiredSeconds": 60
     }
   rmq.proxy.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
@@ -1496,7 +1484,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "7bca3ec7a07ede03c6da0f75bbe8d916"
+        rmq.dev/config-checksum: "59ab3c3fc46f9e8efc05871c6cd7a241"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1907,7 +1895,7 @@ spec:
         - name: TZ
           value: UTC
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx512m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
         - name: SERVER_PORT
           value: "8082"
         - name: NAMESRV_ADDR
@@ -1965,7 +1953,9 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 1Gi
+          limits:
+            memory: 1Gi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -2697,6 +2687,237 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 16Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  users: |
+    sync prune
+    user orders orders-account Group:orders-readers=Sub Topic:orders=Pub,Sub
+---
+# Source: rmq/templates/acl-sync-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  # The old Pod must stop even if the new one is unready. Otherwise it would keep restoring the old users.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: acl-sync
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: acl-sync
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "7a0c32683ded555e416de214bbb5f4ed"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1")
+            case $text in
+            '' | *[!!-~]* | *['"'\\]*)
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
+              exit 1
+              ;;
+            esac
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
+            printf %s "$text"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
+          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            while IFS= read -r line; do
+              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
+              printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
+              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+          fi
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: acl-sync
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - acl-sync
+        env:
+        - name: TZ
+          value: UTC
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker"
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - acl-sync
+          periodSeconds: 5
+          timeoutSeconds: 10
+          failureThreshold: 1
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: users
+          mountPath: /etc/acl-sync
+          readOnly: true
+        - name: passwords
+          mountPath: /run/passwords
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: users
+        configMap:
+          name: rocketmq-acl-sync
+      - name: passwords
+        projected:
+          sources:
+          - secret:
+              name: orders-account
+              optional: true
+              items:
+              - key: password
+                path: orders-account/password
       - name: secrets
         projected:
           sources:

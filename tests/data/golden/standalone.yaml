@@ -271,7 +271,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: c431a0fa9aaf2153bbf2ea64257bfa49451d22165a2523d0b3377766bf8b9508
+  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -51,6 +51,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class RequestMatrix {
     private static final String[] USERS = {"anonymous", "no-rules", "with-rules"};
+    private static final boolean HAS_MONITOR = Boolean.getBoolean("monitor");
     private static final int TIMEOUT_MS = 5_000;
 
     /** A proxy reports a denial as a system error, so only the text identifies it. */
@@ -198,6 +199,9 @@ public final class RequestMatrix {
                     report(server, address, user, target.name(), request(code, target));
                 }
             }
+            if (HAS_MONITOR) {
+                report(server, address, "monitor", "OWN", request(code, Target.OWN));
+            }
         }
         for (int code : codes) {
             report(server, address, "admin", "OWN", request(code, Target.OWN));
@@ -270,6 +274,9 @@ public final class RequestMatrix {
                 for (Target target : Target.values()) {
                     call(channel, method, headers(user), target, user + " " + target);
                 }
+            }
+            if (HAS_MONITOR) {
+                call(channel, method, headers("monitor"), Target.OWN, "monitor OWN");
             }
             Metadata claim = headers("no-rules");
             put(claim, "x-mq-authorization-ak", "admin");

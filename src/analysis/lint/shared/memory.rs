@@ -11,7 +11,7 @@ pub(crate) fn memory_limit(resources: &Resources) -> Option<Fact<u64>> {
 ///
 /// Measured on a name server with a fully touched 128 MiB heap, the serial collector and Java 17: 67 MiB on RocketMQ
 /// 4.9.7, 93 MiB on 5.5.0.
-const MIN_JVM_OVERHEAD_BYTES: u64 = 64 << 20;
+pub(crate) const MIN_JVM_OVERHEAD_BYTES: u64 = 64 << 20;
 
 /// Returns the bytes that a JVM certainly uses once heap and direct memory are full.
 pub(crate) fn minimum_usage(jvm: &Jvm) -> u64 {

@@ -4,24 +4,26 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::analysis::plan::Severity;
+use crate::analysis::plan::access::{ineffective_revocation, removed_verdict};
 use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::json::{Lookup, scalar_to_string};
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if};
-use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
+use crate::values::SyncMode;
 
 /// An ACL file in the format of `plain_acl.yml`.
-pub(super) struct AclFile {
+pub(in crate::analysis::plan) struct AclFile {
     /// The entries of `accounts`, by access key.
-    users: BTreeMap<String, Value>,
+    pub(in crate::analysis::plan) users: BTreeMap<String, Value>,
     /// All other fields, such as the global IP allowlist.
-    other_fields: Value,
+    pub(in crate::analysis::plan) other_fields: Value,
 }
 
 /// Parses an ACL file; `None` for any other text.
-pub(super) fn parse_acl_file(text: &str) -> Option<AclFile> {
+pub(in crate::analysis::plan) fn parse_acl_file(text: &str) -> Option<AclFile> {
     if !text.contains("accounts") {
         return None;
     }
@@ -72,8 +74,8 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
 
 fn changed_user_verdict(is_imported: bool) -> Verdict {
     if is_imported {
-        let message = msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user");
-        Effect::new(Severity::Behind, message).with_guide("renew.md").into()
+        // `access` assesses the files that `rmq` writes. This one is patched, so the change may be a revocation.
+        ineffective_revocation(msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user"))
     } else {
         let message = msg!("The credentials or permissions of an ACL user change, which can lock out its clients");
         harmful(Severity::Clients, message)
@@ -82,8 +84,7 @@ fn changed_user_verdict(is_imported: bool) -> Verdict {
 
 fn removed_user_verdict(is_imported: bool) -> Verdict {
     if is_imported {
-        let message = msg!("Removed ACL users keep their access: brokers never delete a user");
-        Effect::new(Severity::Behind, message).with_guide("renew.md").into()
+        removed_verdict(SyncMode::Create)
     } else {
         harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))
     }

@@ -344,6 +344,9 @@ fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
             harmful(Severity::Clients, msg!("Proxies reject requests that they accepted before"))
         }
         "enableTopicMessageTypeCheck" | "enableMessageBodyEmptyCheck" => Verdict::Harmless("it removes a limit"),
+        "aclCacheExpiredSeconds" | "userCacheExpiredSeconds" if matches!(setting.new_value(), Some("60" | "300")) => {
+            Verdict::Harmless("it only changes how long proxies cache an idle ACL user")
+        }
         "remotingAccessAddr" => harmful(
             Severity::Clients,
             msg!("Proxies advertise a different address, which remoting clients must be able to reach"),

@@ -1,6 +1,6 @@
 //! Compares the config files that servers read, key by key.
 
-mod acl;
+pub(super) mod acl;
 mod addresses;
 mod keys;
 mod raft;
@@ -15,7 +15,7 @@ use super::diff::{Change, format_change};
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
 use super::workload::Context;
-use super::{Severity, agent};
+use super::{Severity, access, agent};
 use crate::analysis::discovery::volume::Volume;
 use crate::analysis::discovery::{Config, ConfigText, DiscoveredComponent, FileId, Image};
 use crate::cluster::Role;
@@ -306,7 +306,7 @@ pub(super) fn assess_file(
 fn assess_file_by_type(pair: &ObjectPair<'_>, name: &str, change: &Change<'_>) -> Vec<(String, Verdict)> {
     let verdict = if name.contains("logback") && !change.is_removal() {
         Verdict::Harmless("it only configures logging")
-    } else if is_toggled_acl_file(pair, name) {
+    } else if is_toggled_acl_file(pair, name) || access::covers_file(pair, name, change) {
         Verdict::Covered
     } else if is_coordinator_script(pair, name) && change.is_addition() {
         Verdict::Harmless("only new Pods run the script")

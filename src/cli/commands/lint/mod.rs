@@ -29,6 +29,7 @@ Examples:
   helm template mq ./chart | {program} lint - ./chart
   {program} lint broker.conf                   check a single config file
   {program} lint --deny warning values.yaml    also fail on warnings
+  {program} lint --production values.yaml      also apply the production checklist
   {program} lint --message-format github .     annotate a GitHub pull request with the findings
 
 Exit codes: 0 no findings at or above the `--deny` severity; 1 at least one such finding; 2 a file cannot be read.",
@@ -56,7 +57,9 @@ fn define(command: Command) -> Command {
         "CODE",
         "Ignore findings with these codes or rule names, e.g. RMQ201,bare-pod",
     );
-    command.args([files, values, deny, ignore])
+    let production =
+        flags::switch("production", "Also require ACL, TLS, a client list, alerts and the rest of the checklist");
+    command.args([files, values, deny, ignore, production])
 }
 
 /// Lints the files and directories on the command line, then prints the findings and a summary.
@@ -86,6 +89,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         report.left.extend(result.left);
     }
     let files: Vec<SourceId> = session.sources.ids().collect();
+    if matches.get_flag("production") {
+        let skipped_files: BTreeSet<SourceId> = report.left.iter().map(|(file, _)| *file).collect_set();
+        let checked: Vec<SourceId> = files.iter().copied().filter(|file| !skipped_files.contains(file)).collect();
+        lint::production::check(&session.sources, &checked, &mut report.findings);
+    }
     let (findings, ignored) = filter_findings(matches, &session.sources, &report, &explicit_files);
     for (file, skip) in &report.left {
         skipped.add((*skip).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());

@@ -30,12 +30,12 @@ pub const USER_NAME: Format = Format {
     },
 };
 
-/// The resource of an ACL rule: a topic, a consumer group, or `*`.
+/// The resource of an ACL rule: a topic, a consumer group, a prefix of these that ends with `*`, or `*`.
 pub const RESOURCE: Format = Format {
     expected: "a valid RocketMQ name or `*`",
-    help: "use letters, digits, `-` and `_`, such as `orders`, or `*` for all; partial wildcards are not supported",
-    pattern: Some("^([A-Za-z0-9_-]*|[*])$"),
-    check: |text| require(text == "*" || (text.len() <= 127 && text.bytes().all(is_name_char))),
+    help: "use letters, digits, `-` and `_`, such as `orders`; `*` may only come last, as in `pay*`",
+    pattern: Some("^[A-Za-z0-9_-]*[*]?$"),
+    check: |text| require(text.len() <= 127 && text.strip_suffix('*').unwrap_or(text).bytes().all(is_name_char)),
 };
 
 /// A topic that applications may use.
@@ -282,7 +282,7 @@ mod tests {
             (&CONSUMER_GROUP, "order-workers", true),
             (&CONSUMER_GROUP, "%RETRY%order-workers", false),
             (&RESOURCE, "orders", true),
-            (&RESOURCE, "orders-*", false),
+            (&RESOURCE, "orders-*", true),
             (&RESOURCE, "*", true),
             (&RESOURCE, "o*s", false),
             (&CONFIG_KEY, "flushDiskType", true),

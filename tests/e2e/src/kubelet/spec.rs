@@ -326,6 +326,8 @@ pub struct Projection {
 pub struct ProjectedSecret {
     pub name: String,
     #[serde(default)]
+    pub optional: bool,
+    #[serde(default)]
     pub items: Vec<KeyToPath>,
 }
 

@@ -136,7 +136,9 @@ impl VolumeBuilder {
     fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
         create_directory(dir)?;
         for secret in source.sources.iter().filter_map(|source| source.secret.as_ref()) {
-            if let Err(reason) = self.write_secret(&secret.name, &secret.items, source.default_mode, dir)? {
+            if let Err(reason) = self.write_secret(&secret.name, &secret.items, source.default_mode, dir)?
+                && !secret.optional
+            {
                 return Ok(Err(reason));
             }
         }

@@ -234,6 +234,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::matrix::WHILE_FORWARDING,
     &acl::clients::SCENARIO,
     &acl::clients::THROUGHPUT,
+    &acl::sync::SCENARIO,
     &acl::rollouts::UPGRADED,
     &acl::rollouts::ENABLED,
     &acl::rollouts::VERSION_5_5_1,

@@ -75,6 +75,17 @@ final class Checks {
         add(Resource.ofCluster(cluster), action);
     }
 
+    /** Lets the action {@code List} satisfy each check that {@code Get} satisfies. */
+    void acceptListForGet() {
+        for (DefaultAuthorizationContext check : all) {
+            if (check.getActions().contains(Action.GET)) {
+                List<Action> actions = new ArrayList<>(check.getActions());
+                actions.add(Action.LIST);
+                check.setActions(actions);
+            }
+        }
+    }
+
     /** Requires a super user, or a user with every permission on the cluster. */
     void administrator() {
         cluster(Action.ALL);

@@ -48,6 +48,10 @@ final class RemotingRules {
         if (checks.list().isEmpty() && !needsNoPermission()) {
             addAdministrationCheck();
         }
+        if (isForStatistics()) {
+            // A monitor has only List, because Get also allows reading messages and users.
+            checks.acceptListForGet();
+        }
         if (checks.hasAdditions()) {
             identify(field("AccessKey"), peer());
         }
@@ -115,7 +119,9 @@ final class RemotingRules {
             case RequestCode.VIEW_MESSAGE_BY_ID:
             case RequestCode.CONSUME_MESSAGE_DIRECTLY:
             case RequestCode.GET_BROKER_CONFIG:
-                // The first two read any commit log offset. The config holds a password.
+            case RequestCode.AUTH_GET_USER:
+            case RequestCode.AUTH_LIST_USER:
+                // The first two read any commit log offset. The others return passwords.
                 checks.administrator();
                 break;
             default:
@@ -139,6 +145,29 @@ final class RemotingRules {
                 break;
             default:
                 checks.administrator();
+        }
+    }
+
+    private boolean isForStatistics() {
+        switch (request.getCode()) {
+            case RequestCode.GET_BROKER_RUNTIME_INFO:
+            case RequestCode.GET_EARLIEST_MSG_STORETIME:
+            case RequestCode.GET_ALL_CONSUMER_OFFSET:
+            case RequestCode.GET_TOPIC_STATS_INFO:
+            case RequestCode.GET_CONSUMER_CONNECTION_LIST:
+            case RequestCode.GET_PRODUCER_CONNECTION_LIST:
+            case RequestCode.GET_CONSUME_STATS:
+            case RequestCode.QUERY_TOPIC_CONSUME_BY_WHO:
+            case RequestCode.QUERY_CONSUME_TIME_SPAN:
+            case RequestCode.VIEW_BROKER_STATS_DATA:
+            case RequestCode.GET_BROKER_CONSUME_STATS:
+            case RequestCode.GET_ALL_PRODUCER_INFO:
+            case RequestCode.QUERY_TOPICS_BY_CONSUMER:
+            case RequestCode.GET_TOPIC_CONFIG:
+            case RequestCode.GET_BROKER_HA_STATUS:
+                return true;
+            default:
+                return false;
         }
     }
 

@@ -16,7 +16,8 @@ public final class Main {
             throws IOException, GeneralSecurityException, InterruptedException {
         if (args.length == 0) {
             System.err.println(
-                    "usage: rmq-agent.jar watch | topics | join | broker-groups [ARGUMENT...]");
+                    "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync"
+                            + " [ARG...]");
             System.exit(2);
         }
         List<String> arguments = Arrays.asList(args).subList(1, args.length);

@@ -40,8 +40,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .help("remove this key from the values"),
         );
     } else if !cluster.loads_acl_provider(Role::Broker) {
-        let message = "the ACL of RocketMQ 5.5.1 lets any user read other topics, and can lose transactional messages";
-        let help = msg!("set `broker.config.authorizationProvider: {}`", PROVIDER_CLASS);
-        diagnostics.push(cluster.version.warning(CODE, message).help(help));
+        let message = msg!("`rmq` omits its ACL provider, which is not tested with RocketMQ {}", *cluster.version);
+        let note = "without it, RocketMQ 5.5.1 lets any user read other topics, and can lose transactional messages";
+        let help = msg!("upgrade `rmq`, or test `broker.config.authorizationProvider: {}` first", PROVIDER_CLASS);
+        diagnostics.push(cluster.version.warning(CODE, message).note(note).help(help));
     }
 }

@@ -69,11 +69,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
     let runs_join = cluster.has_agent() && !cluster.name_servers.joined.is_empty();
     let resolved = cluster.resolved();
-    for (has_jvm, [_, limits], required) in [
+    for (has_jvm, resources, required) in [
         (cluster.has_coordinator(), &resolved.coordinator_resources, 96 * MIB),
         (runs_mqadmin || runs_join, &resolved.init_resources, if runs_mqadmin { 256 * MIB } else { 96 * MIB }),
     ] {
-        if let Some(limit) = limits.get("memory").filter(|limit| has_jvm && limit.units() < required) {
+        if let Some(limit) = resources.limits.get("memory").filter(|limit| has_jvm && limit.units() < required) {
             let help = msg!("set `{}: {}` or more", limit.field, format_mebibytes(required));
             diagnostics.push(limit.warning(CODE, "the JVM may need more memory than its container's limit").help(help));
         }

@@ -22,10 +22,10 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for [requests, limits] in
-        [cluster.resolved().coordinator_resources.clone(), cluster.resolved().init_resources.clone()]
-    {
-        check(&[&Resources { requests, limits }], diagnostics);
+    let resolved = cluster.resolved();
+    let of_sync = cluster.acl_sync().map(|sync| &sync.resources);
+    for located in [&resolved.coordinator_resources, &resolved.init_resources].into_iter().chain(of_sync) {
+        check(&[&Resources { requests: located.requests.clone(), limits: located.limits.clone() }], diagnostics);
     }
 }
 

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 
 use anyhow::{Context, Result, ensure};
 
-use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, install};
+use super::{PROVIDER_ON_5_5_1, PROXY_PORT, ROCKETMQ_5_5_1, STOCK_BROKER, STOCK_PROVIDER, install};
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::process::capture_stdout;
 use crate::release::Release;
@@ -41,6 +41,9 @@ pub const WHILE_FORWARDING: Scenario = Scenario {
     run: check_while_forwarding,
 };
 
+/// The ACL sync creates the users here. In the other clusters, the broker imports them.
+const WITH_MONITOR: &str = "version=5.5.0,acl.sync=prune,acl.users[4].name=monitor,acl.users[4].secret=orders-account,acl.users[4].monitor=true";
+
 /// The verdicts of tests/e2e/acl/RequestMatrix.java. Each entry is `SERVER USER TARGET REQUEST`.
 #[derive(Default)]
 struct Verdicts {
@@ -53,8 +56,12 @@ struct Verdicts {
 
 /// Returns the requests that users other than the administrator may make.
 fn expected() -> BTreeSet<String> {
+    parse_requests(include_str!("../../../acl/allowed.txt"))
+}
+
+fn parse_requests(table: &str) -> BTreeSet<String> {
     let mut requests = BTreeSet::new();
-    for line in include_str!("../../../acl/allowed.txt").lines().filter(|line| !line.starts_with('#')) {
+    for line in table.lines().filter(|line| !line.starts_with('#')) {
         // Each of the four columns is a comma-separated list of alternatives.
         let mut prefixes = vec![String::new()];
         for column in line.split_whitespace() {
@@ -78,7 +85,13 @@ impl Verdicts {
 }
 
 fn check_default_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let verdicts = collect(harness, "version=5.5.0", measured)?;
+    let mut verdicts = collect(harness, WITH_MONITOR, measured)?;
+    let of_monitor: BTreeSet<String> =
+        verdicts.allowed.extract_if(.., |request| request.contains(" monitor ")).collect();
+    let expected_of_monitor = parse_requests(include_str!("../../../acl/monitor.txt"));
+    Assertion::Accounts.check(of_monitor == expected_of_monitor, || {
+        format!("a monitor's requests differ in {:?}", &of_monitor ^ &expected_of_monitor)
+    })?;
     Assertion::Accounts.label_error(verdicts.check_nothing_else_allowed())?;
     let mut missing = &expected() - &verdicts.allowed;
     missing.extend(verdicts.denied.into_iter().filter(|request| request.contains(" admin ")));
@@ -102,7 +115,9 @@ fn check_while_forwarding(harness: &mut Harness, measured: &mut Measurements) ->
 }
 
 fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let reference = collect(harness, "version=5.5.1", measured)?;
+    let [broker, proxy] =
+        ["broker", "proxy"].map(|part| format!("{part}.config.authorizationProvider={STOCK_PROVIDER}"));
+    let reference = collect(harness, &format!("version=5.5.1,{broker},{proxy}"), measured)?;
     ensure!(reference.leaks.is_empty(), "stock 5.5.1 returns a password: {:?}", reference.leaks);
     let mut stricter = &expected() & &reference.denied;
     // The provider allows this one request, because denying it loses the message.
@@ -155,6 +170,7 @@ fn send_requests(
         variables: Vec::new(),
     };
     let mut java = client_container::java_command(&testbed.tools, &testbed.scratch, "matrix", &config)?;
+    java.arg(format!("-Dmonitor={}", settings == WITH_MONITOR));
     java.args(["-XX:TieredStopAtLevel=1", "-Duser.home=/tmp", "-cp"]).arg(jars.join("*"));
     java.arg(sources.join("RequestMatrix.java")).args([ADMIN_CREDENTIALS[1], ORDERS_PASSWORD]);
     java.arg(broker.to_string());

@@ -3,6 +3,7 @@
 pub mod clients;
 pub mod matrix;
 pub mod rollouts;
+pub mod sync;
 
 use anyhow::Result;
 
@@ -17,7 +18,9 @@ use crate::tools::Tool;
 const ROCKETMQ_5_5_1: Tool = Tool::RocketMq("5.5.1");
 
 /// Selects RocketMQ 5.5.1 with `rmq`'s provider.
-const PROVIDER_ON_5_5_1: &str = "version=5.5.1,broker.config.authorizationProvider=dev.rmq.acl.DenyByDefaultProvider";
+const PROVIDER_ON_5_5_1: &str = "version=5.5.1";
+
+const STOCK_PROVIDER: &str = "org.apache.rocketmq.auth.authorization.provider.DefaultAuthorizationProvider";
 
 /// Selects RocketMQ's own provider for the broker. There is no proxy, because it would keep `rmq`'s.
 const STOCK_BROKER: &str = "proxy.enabled=false,broker.config.authorizationProvider=\

@@ -42,7 +42,7 @@ pub const ENABLED: Scenario = Scenario {
 
 pub const VERSION_5_5_1: Scenario = Scenario {
     name: "version-5-5-1",
-    description: "a cluster with ACL and a proxy is upgraded from RocketMQ 5.5.0 to stock 5.5.1 under load, and then \
+    description: "a cluster with ACL and a proxy is upgraded from RocketMQ 5.5.0 to 5.5.1 under load, and then \
             fails over",
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1],
     run: |harness, measured| {

@@ -30,6 +30,13 @@ public final class RequestCode {
     public static final int CONTROLLER_GET_METADATA_INFO = 1005;
     public static final int CONTROLLER_GET_SYNC_STATE_DATA = 1006;
     public static final int NOTIFY_BROKER_ROLE_CHANGED = 1008;
+    public static final int AUTH_CREATE_USER = 3001;
+    public static final int AUTH_UPDATE_USER = 3002;
+    public static final int AUTH_DELETE_USER = 3003;
+    public static final int AUTH_LIST_USER = 3005;
+    public static final int AUTH_UPDATE_ACL = 3007;
+    public static final int AUTH_DELETE_ACL = 3008;
+    public static final int AUTH_LIST_ACL = 3010;
 
     /** Not a RocketMQ request: opens a new TCP connection and closes it. */
     public static final int TCP_PROBE = -1;

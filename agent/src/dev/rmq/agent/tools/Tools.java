@@ -8,7 +8,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** The entry point of the commands that run once and exit. */
+/** The entry point of the commands other than the coordinator. */
 public final class Tools {
     static final int SUCCESS = 0;
     static final int FAILURE = 1;
@@ -16,7 +16,7 @@ public final class Tools {
 
     private Tools() {}
 
-    /** Runs {@code topics}, {@code join} or {@code broker-groups}, and returns the exit code. */
+    /** Runs a command, and returns the exit code. */
     public static int run(String command, List<String> arguments) {
         Client client;
         try {
@@ -46,6 +46,12 @@ public final class Tools {
                     return Join.run(context, Paths.get("/etc/rocketmq"));
                 case "broker-groups":
                     return new BrokerGroups(context).run(arguments);
+                case "acl-sync":
+                    return new AclSync(
+                                    context,
+                                    Paths.get("/etc/acl-sync/users"),
+                                    Paths.get("/run/passwords"))
+                            .run(Paths.get("/tmp/rmq-acl-sync"));
                 default:
                     context.err.println("Unknown command: " + command);
                     return USAGE;

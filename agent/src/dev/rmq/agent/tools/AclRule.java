@@ -1,0 +1,112 @@
+package dev.rmq.agent.tools;
+
+import dev.rmq.agent.json.Json;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One entry in the policies of an ACL user. */
+final class AclRule {
+    /** A broker consults the default policy only if no entry of the custom policy matches. */
+    static final String DEFAULT = "Default";
+
+    static final String CUSTOM = "Custom";
+
+    final String policy;
+    final String resource;
+    final Set<String> actions;
+    final boolean isDeny;
+    final List<String> sourceIps;
+
+    AclRule(
+            String policy,
+            String resource,
+            Collection<String> actions,
+            boolean isDeny,
+            List<String> sourceIps) {
+        this.policy = policy;
+        this.resource = resource;
+        this.actions = new TreeSet<>(actions);
+        this.isDeny = isDeny;
+        this.sourceIps = sourceIps;
+    }
+
+    /** Returns the entry that brokers store for a user without a rule for {@code *}. */
+    static AclRule denyAll(String resource) {
+        return new AclRule(
+                DEFAULT, resource, Collections.singleton("All"), true, Collections.emptyList());
+    }
+
+    /** Parses the ACL of one user, as a broker lists it. */
+    static List<AclRule> parse(Json acl) {
+        List<AclRule> rules = new ArrayList<>();
+        for (Json policy : acl.get("policies").items()) {
+            for (Json entry : policy.get("entries").items()) {
+                rules.add(
+                        new AclRule(
+                                policy.get("policyType").text(CUSTOM),
+                                entry.get("resource").text(""),
+                                texts(entry.get("actions")),
+                                !entry.get("decision").text("").equals("Allow"),
+                                texts(entry.get("sourceIps"))));
+            }
+        }
+        return rules;
+    }
+
+    private static List<String> texts(Json array) {
+        List<String> texts = new ArrayList<>();
+        array.items().forEach(item -> texts.add(item.text("")));
+        return texts;
+    }
+
+    /** Returns the body of a request that stores these rules. */
+    static String toJson(String subject, List<AclRule> rules) {
+        List<Object> policies = new ArrayList<>();
+        for (String type : new String[] {CUSTOM, DEFAULT}) {
+            List<Object> entries = new ArrayList<>();
+            for (AclRule rule : rules) {
+                if (rule.policy.equals(type)) {
+                    entries.add(rule.toEntry());
+                }
+            }
+            Map<String, Object> policy = new LinkedHashMap<>();
+            policy.put("policyType", type);
+            policy.put("entries", entries);
+            if (!entries.isEmpty()) {
+                policies.add(policy);
+            }
+        }
+        Map<String, Object> acl = new LinkedHashMap<>();
+        acl.put("subject", subject);
+        acl.put("policies", policies);
+        return Json.write(acl);
+    }
+
+    private Map<String, Object> toEntry() {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("resource", resource);
+        entry.put("actions", actions);
+        entry.put("sourceIps", sourceIps);
+        entry.put("decision", isDeny ? "Deny" : "Allow");
+        return entry;
+    }
+
+    /** A request updates or deletes the first entry with this key. */
+    String key() {
+        return policy + " " + resource;
+    }
+
+    boolean isSameAs(AclRule other) {
+        return key().equals(other.key())
+                && actions.equals(other.actions)
+                && isDeny == other.isDeny
+                && sourceIps.equals(other.sourceIps);
+    }
+}

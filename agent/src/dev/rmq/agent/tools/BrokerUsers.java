@@ -1,0 +1,150 @@
+package dev.rmq.agent.tools;
+
+import dev.rmq.agent.json.Json;
+import dev.rmq.agent.remoting.Request;
+import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.agent.remoting.Response;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Makes the ACL users of one broker match the declared ones. RocketMQ does not replicate them. */
+final class BrokerUsers {
+    /** What differs from the values on purpose. */
+    final List<String> notes = new ArrayList<>();
+
+    /** The writes that the broker rejected. */
+    final List<String> problems = new ArrayList<>();
+
+    private final Context context;
+    private final String address;
+
+    BrokerUsers(Context context, String address) {
+        this.context = context;
+        this.address = address;
+    }
+
+    /** Writes only what differs. Throws {@link Failure} if the broker does not respond. */
+    void sync(DeclaredUsers declared) {
+        Map<String, Json> users = new TreeMap<>();
+        for (Json user : list(RequestCode.AUTH_LIST_USER)) {
+            users.put(Context.required(address, user.get("username")).text(""), user);
+        }
+        Map<String, List<AclRule>> rules = new HashMap<>();
+        for (Json acl : list(RequestCode.AUTH_LIST_ACL)) {
+            rules.put(acl.get("subject").text(""), AclRule.parse(acl));
+        }
+        for (Map.Entry<String, Json> user : users.entrySet()) {
+            if (!declared.rules.containsKey(user.getKey())) {
+                handleUnlisted(user.getKey(), user.getValue(), declared.prunes);
+            }
+        }
+        for (Map.Entry<String, String> user : declared.passwords.entrySet()) {
+            String name = user.getKey();
+            if (syncAccount(name, user.getValue(), users.get(name))) {
+                List<AclRule> stored = rules.getOrDefault("User:" + name, Collections.emptyList());
+                syncRules(name, new RuleChanges(declared.rules.get(name), stored));
+            }
+        }
+    }
+
+    private List<Json> list(int code) {
+        byte[] body = context.fetch(address, new Request(code)).body;
+        try {
+            return body.length == 0 ? Collections.emptyList() : Json.parse(body).items();
+        } catch (IllegalArgumentException e) {
+            throw Failure.malformed(address);
+        }
+    }
+
+    /** A type that this program does not know may be privileged too. */
+    private static boolean isOrdinary(Json user) {
+        return user.get("userType").text("Normal").equals("Normal");
+    }
+
+    private void handleUnlisted(String name, Json user, boolean prunes) {
+        if (!isOrdinary(user)) {
+            notes.add(name + " is a super user, which the sync never changes");
+        } else if (prunes) {
+            Request request = new Request(RequestCode.AUTH_DELETE_USER).with("username", name);
+            write(request, "user " + name + " deleted");
+        } else {
+            notes.add(name + " is not in the values, and keeps its access without `prune`");
+        }
+    }
+
+    /** Returns true if the user exists and its rules may be changed. {@code stored} may be null. */
+    private boolean syncAccount(String name, String password, Json stored) {
+        String body = Json.write(Collections.singletonMap("password", password));
+        if (stored == null) {
+            Request request = new Request(RequestCode.AUTH_CREATE_USER, body);
+            return write(request.with("username", name), "user " + name + " created");
+        }
+        if (!isOrdinary(stored)) {
+            notes.add(
+                    name + " is a super user, so its password and rules in the values are unused");
+            return false;
+        }
+        if (stored.get("userStatus").text("").equalsIgnoreCase("disable")) {
+            notes.add(name + " was disabled by hand, and stays disabled");
+        }
+        if (!stored.get("password").text("").equals(password)) {
+            Request request = new Request(RequestCode.AUTH_UPDATE_USER, body);
+            write(request.with("username", name), "password of " + name + " changed");
+        }
+        return true;
+    }
+
+    private void syncRules(String name, RuleChanges changes) {
+        String subject = "User:" + name;
+        changes.kept.forEach(rule -> notes.add(name + " keeps " + rule + " that was set by hand"));
+        List<AclRule> replaced = new ArrayList<>();
+        List<AclRule> others = new ArrayList<>();
+        for (AclRule rule : changes.updates) {
+            boolean hasDuplicates =
+                    changes.deletions.stream().anyMatch(old -> old.key().equals(rule.key()));
+            (hasDuplicates ? replaced : others).add(rule);
+        }
+        // New rules come first, so that a topic stays allowed when a prefix replaces its rule.
+        update(name, others);
+        for (AclRule rule : changes.deletions) {
+            Request request =
+                    new Request(RequestCode.AUTH_DELETE_ACL)
+                            .with("subject", subject)
+                            .with("policyType", rule.policy)
+                            .with("resource", rule.resource);
+            write(request, "rule of " + name + " on " + rule.resource + " deleted");
+        }
+        update(name, replaced);
+    }
+
+    private void update(String name, List<AclRule> rules) {
+        if (!rules.isEmpty()) {
+            String subject = "User:" + name;
+            Request request =
+                    new Request(RequestCode.AUTH_UPDATE_ACL, AclRule.toJson(subject, rules));
+            write(request.with("subject", subject), "rules of " + name + " updated");
+        }
+    }
+
+    /** A rejected write does not block the other users. */
+    private boolean write(Request request, String change) {
+        Response response = context.attempt(address, request);
+        if (response.isSuccess()) {
+            context.out.println(AclSync.podName(address) + ": " + change);
+        } else if (response.isAnswered()) {
+            // The broker's remark could quote the request, with its password.
+            problems.add(
+                    String.format(
+                            "%s rejected this change with code %d: %s",
+                            AclSync.podName(address), response.code, change));
+        } else {
+            throw new Failure(address + " " + response.problem());
+        }
+        return response.isSuccess();
+    }
+}

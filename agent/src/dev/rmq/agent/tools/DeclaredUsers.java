@@ -1,0 +1,106 @@
+package dev.rmq.agent.tools;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The ACL users in the values, with the passwords in their Secrets.
+ *
+ * <p>The file starts with {@code sync update} or {@code sync prune}. Every other line is {@code
+ * user NAME SECRET RESOURCE=ACTION,ACTION ...}.
+ */
+final class DeclaredUsers {
+    /** Printable ASCII without quotes and backslashes, as in the brokers' init container. */
+    private static final Pattern PASSWORD = Pattern.compile("[!-~&&[^\"\\\\]]{1,64}");
+
+    final boolean prunes;
+    final Map<String, List<AclRule>> rules = new TreeMap<>();
+
+    /** A user is absent if its Secret is missing or invalid. */
+    final Map<String, String> passwords = new TreeMap<>();
+
+    final List<String> problems = new ArrayList<>();
+    private final List<String> lines;
+
+    /** Reads the file of users. {@code secrets} has a file {@code SECRET/password} for each. */
+    DeclaredUsers(Path file, Path secrets) {
+        try {
+            lines = Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new Failure("Cannot read " + file + ", so no user is changed.");
+        }
+        prunes = lines.indexOf("sync prune") == 0;
+        if (!prunes && lines.indexOf("sync update") != 0) {
+            throw malformed(file);
+        }
+        for (String line : lines.subList(1, lines.size())) {
+            List<String> words = Arrays.asList(line.split(" "));
+            if (words.size() < 3 || !words.get(0).equals("user")) {
+                throw malformed(file);
+            }
+            rules.put(words.get(1), parseRules(file, words.subList(3, words.size())));
+            readPassword(words.get(1), words.get(2), secrets);
+        }
+    }
+
+    private static Failure malformed(Path file) {
+        return new Failure(file + " is malformed, so no user is changed. Render it again.");
+    }
+
+    /** Returns the same entries that a broker creates from {@code users.yml}. */
+    private static List<AclRule> parseRules(Path file, List<String> words) {
+        Map<String, AclRule> rules = new TreeMap<>();
+        for (String all : new String[] {"Topic:*", "Group:*"}) {
+            rules.put(AclRule.denyAll(all).key(), AclRule.denyAll(all));
+        }
+        for (String word : words) {
+            String[] parts = word.split("=");
+            if (parts.length != 2) {
+                throw malformed(file);
+            }
+            boolean isDefault = parts[0].endsWith(":*") && !parts[1].equals("List");
+            AclRule rule =
+                    new AclRule(
+                            isDefault ? AclRule.DEFAULT : AclRule.CUSTOM,
+                            parts[0],
+                            Arrays.asList(parts[1].split(",")),
+                            false,
+                            Collections.emptyList());
+            rules.put(rule.key(), rule);
+        }
+        return new ArrayList<>(rules.values());
+    }
+
+    private void readPassword(String user, String secret, Path secrets) {
+        String problem = "User " + user + " is unchanged: Secret " + secret;
+        try {
+            byte[] bytes = Files.readAllBytes(secrets.resolve(secret).resolve("password"));
+            // The init container also ignores the line ends that `echo` or an editor adds.
+            String password =
+                    new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\n+\\z", "");
+            if (PASSWORD.matcher(password).matches()) {
+                passwords.put(user, password);
+            } else {
+                problems.add(
+                        problem
+                                + " needs a password of 1 to 64 ASCII characters, without spaces,"
+                                + " quotes or backslashes.");
+            }
+        } catch (IOException e) {
+            problems.add(problem + " does not exist, or has no key `password`.");
+        }
+    }
+
+    boolean isSameAs(DeclaredUsers other) {
+        return other != null && lines.equals(other.lines) && passwords.equals(other.passwords);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.rmq.agent.tools;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The writes that turn one user's stored rules into the declared ones. */
+final class RuleChanges {
+    /** An entry needs an action. No request asks for this one. */
+    private static final Set<String> NO_ACTION = Collections.singleton("Unknown");
+
+    final List<AclRule> deletions = new ArrayList<>();
+    final List<AclRule> updates = new ArrayList<>();
+
+    /** The Deny rules and address restrictions that were set by hand. */
+    final List<String> kept = new ArrayList<>();
+
+    RuleChanges(List<AclRule> declared, List<AclRule> stored) {
+        Map<String, List<AclRule>> storedByKey = new TreeMap<>();
+        for (AclRule rule : stored) {
+            storedByKey.computeIfAbsent(rule.key(), key -> new ArrayList<>()).add(rule);
+        }
+        for (AclRule rule : declared) {
+            List<AclRule> entries = storedByKey.remove(rule.key());
+            if (entries == null) {
+                updates.add(rule);
+            } else {
+                replace(entries, rule);
+            }
+        }
+        storedByKey.values().forEach(entries -> replace(entries, null));
+    }
+
+    /**
+     * Compares the entries for one resource with its declared rule, which may be null.
+     *
+     * <p>There are several entries if a broker imported two rules for one resource at its start. An
+     * update by hand changes only the first of them, so only that one can be a restriction.
+     */
+    private void replace(List<AclRule> entries, AclRule declared) {
+        AclRule first = entries.get(0);
+        AclRule wanted = declared;
+        boolean isImported =
+                first.isSameAs(AclRule.denyAll("Topic:*"))
+                        || first.isSameAs(AclRule.denyAll("Group:*"));
+        if (first.isDeny && !isImported) {
+            kept.add("a Deny rule on " + first.resource);
+            wanted = first;
+        } else if (!first.sourceIps.isEmpty()) {
+            kept.add("an address restriction on " + first.resource);
+            // Without its actions the entry grants nothing, but still restricts a later rule.
+            Set<String> actions =
+                    declared == null || declared.isDeny ? NO_ACTION : declared.actions;
+            wanted = new AclRule(first.policy, first.resource, actions, false, first.sourceIps);
+        }
+        if (wanted == null) {
+            deletions.addAll(entries);
+        } else if (!areEquivalent(entries, wanted)) {
+            deletions.addAll(entries.subList(1, entries.size()));
+            updates.add(wanted);
+        }
+    }
+
+    private static boolean areEquivalent(List<AclRule> entries, AclRule wanted) {
+        Set<String> actions = new TreeSet<>();
+        for (AclRule entry : entries) {
+            if (entry.isDeny != wanted.isDeny || !entry.sourceIps.equals(wanted.sourceIps)) {
+                return false;
+            }
+            actions.addAll(entry.actions);
+        }
+        return actions.equals(wanted.actions);
+    }
+}

@@ -1,0 +1,124 @@
+//! The ACL users in the values as permissions, and the file in which the ACL sync receives them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Cluster;
+use crate::values::{AccessRule, AclSync, Permission, SyncMode};
+
+/// The key of the file in the sync's ConfigMap.
+pub(crate) const SYNC_FILE: &str = "users";
+
+/// The label `app.kubernetes.io/component` of the sync's objects.
+pub(crate) const SYNC_COMPONENT: &str = "acl-sync";
+
+/// The resources on which a monitor has the action `List`. `rmq`'s ACL provider accepts that action for statistics,
+/// because `Get` would also allow reading messages.
+const MONITORED_RESOURCES: [&str; 3] = ["Cluster:*", "Group:*", "Topic:*"];
+const LIST: &str = "List";
+pub(crate) const PUB: &str = "Pub";
+pub(crate) const SUB: &str = "Sub";
+
+/// The ACL users of a cluster, and how far brokers follow them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct DeclaredUsers {
+    pub(crate) mode: SyncMode,
+    pub(crate) users: BTreeMap<String, DeclaredUser>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DeclaredUser {
+    /// The Secret with the password. Empty if it is unknown.
+    pub(crate) secret: String,
+    /// The allowed actions on each resource, such as `Pub` on `Topic:pay*`.
+    pub(crate) permissions: BTreeMap<String, BTreeSet<String>>,
+    pub(crate) is_monitor: bool,
+}
+
+impl DeclaredUser {
+    pub(crate) fn allow(&mut self, resource: String, action: &str) {
+        self.permissions.entry(resource).or_default().insert(action.to_owned());
+    }
+
+    /// Returns true if the user may perform the action on everything that `resource` matches.
+    pub(crate) fn may(&self, action: &str, resource: &str) -> bool {
+        let allows = |key: &str| self.permissions.get(key).is_some_and(|actions| actions.contains(action));
+        let name = resource.trim_end_matches('*');
+        let mut prefixes = (0..=name.len()).filter_map(|length| name.get(..length));
+        allows(resource) || prefixes.any(|prefix| allows(&format!("{prefix}*")))
+    }
+
+    fn add_rule(&mut self, rule: &AccessRule) {
+        let resource =
+            if rule.topic.is_empty() { format!("Group:{}", rule.group) } else { format!("Topic:{}", rule.topic) };
+        if rule.allow != Permission::Subscribe {
+            self.allow(resource.clone(), PUB);
+        }
+        if rule.allow != Permission::Publish {
+            self.allow(resource, SUB);
+        }
+    }
+}
+
+impl DeclaredUsers {
+    /// Returns the sync's file: `sync MODE`, and then a line `user NAME SECRET RESOURCE=ACTION,ACTION …` for each user.
+    pub(crate) fn to_sync_file(&self) -> String {
+        let mut text = format!("sync {}\n", self.mode.as_str());
+        for (name, user) in &self.users {
+            text.extend(["user ", name, " ", &user.secret]);
+            for (resource, actions) in &user.permissions {
+                text.extend([" ", resource, "=", &actions.iter().map(String::as_str).collect::<Vec<_>>().join(",")]);
+            }
+            for resource in MONITORED_RESOURCES.into_iter().filter(|_| user.is_monitor) {
+                text.extend([" ", resource, "=", LIST]);
+            }
+            text.push('\n');
+        }
+        text
+    }
+
+    /// Parses the result of [`Self::to_sync_file`]. Returns `None` for any other text.
+    pub(crate) fn from_sync_file(text: &str) -> Option<Self> {
+        let mut lines = text.lines();
+        let mode = SyncMode::parse(lines.next()?.strip_prefix("sync ")?)?;
+        let mut users = BTreeMap::new();
+        for line in lines {
+            let mut words = line.strip_prefix("user ")?.split(' ');
+            let (name, secret) = (words.next()?, words.next()?);
+            let mut user = DeclaredUser { secret: secret.to_owned(), ..DeclaredUser::default() };
+            for word in words {
+                let (resource, actions) = word.split_once('=')?;
+                for action in actions.split(',') {
+                    match action {
+                        LIST => user.is_monitor = true,
+                        PUB | SUB => user.allow(resource.to_owned(), action),
+                        _ => return None,
+                    }
+                }
+            }
+            users.insert(name.to_owned(), user);
+        }
+        let parsed = Self { mode, users };
+        (mode != SyncMode::Create && parsed.to_sync_file() == text).then_some(parsed)
+    }
+}
+
+impl Cluster {
+    /// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
+    pub(crate) fn acl_sync(&self) -> Option<&AclSync> {
+        self.resolved().acl_sync.as_ref()
+    }
+
+    /// Returns the ACL users; `None` without ACL.
+    pub(crate) fn declared_users(&self) -> Option<DeclaredUsers> {
+        let mut users = BTreeMap::new();
+        for user in &self.acl.as_ref()?.users {
+            let is_monitor = self.acl_sync().is_some_and(|sync| sync.monitors.contains(&user.name));
+            let mut declared = DeclaredUser { secret: user.secret.clone(), is_monitor, ..DeclaredUser::default() };
+            for rule in &user.rules {
+                declared.add_rule(rule);
+            }
+            users.insert(user.name.clone(), declared);
+        }
+        Some(DeclaredUsers { mode: self.acl_sync().map_or(SyncMode::Create, |sync| sync.mode), users })
+    }
+}

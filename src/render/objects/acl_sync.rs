@@ -1,0 +1,86 @@
+//! The Deployment that keeps the brokers' ACL users equal to the values, and the ConfigMap with those users.
+
+use std::collections::BTreeSet;
+
+use minijinja::context;
+
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
+use super::network::{self, ConfigMapFile};
+use super::pod::{self, ContainerSettings, Env, PodSettings};
+use super::probe::exec_action;
+use super::{ObjectRenderer, agent, object, tls, topics};
+use crate::cluster::acl_users::{DeclaredUsers, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::{Cluster, Memory, Process, Resources, Role, naming};
+use crate::diagnostic::Diagnostics;
+use crate::render::Component;
+use crate::render::subtree::{mapping, sequence, subtree};
+use crate::values::{AclSync, LocatedResources};
+use crate::yaml;
+
+/// `Role` cannot gain a variant. The sync needs the same image, credentials and jar as the topics Job.
+const ROLE: Role = Role::Topics;
+
+pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
+    let (Some(sync), Some(declared)) = (cluster.acl_sync(), cluster.declared_users()) else { return Ok(()) };
+    let files = vec![ConfigMapFile { name: SYNC_FILE.to_owned(), text: declared.to_sync_file() }];
+    let process = process(cluster, sync);
+    let mut labels = selector(cluster, Component::Shared);
+    labels.insert("app.kubernetes.io/component".to_owned(), SYNC_COMPONENT.to_owned());
+    let settings = PodSettings {
+        grace_period: 1,
+        annotations: network::checksum_annotation(&files),
+        selector: Some(labels.clone()),
+        ..PodSettings::new(&process)
+    };
+    let context = context! {
+        selector => string_map_subtree(&labels),
+        container => pod::container_context(cluster, &process, container(cluster, &process)),
+        pod => pod::pod_context(cluster, settings),
+        readiness => subtree(exec_action(&agent::probe_command(cluster, ROLE, SYNC_COMPONENT))),
+        passwords => subtree(sequence([passwords_volume(&declared)])),
+    };
+    renderer.emit(network::config_map(metadata(cluster, sync, &labels), files)?)?;
+    renderer.emit(object("acl-sync-deployment.yaml.j2", metadata(cluster, sync, &labels), context))
+}
+
+fn process(cluster: &Cluster, sync: &AclSync) -> Process {
+    let LocatedResources { requests, limits } = sync.resources.clone();
+    let memory = Memory { resources: Resources { requests, limits }, jvm: None };
+    let (image, origin) = cluster.image.mirrored_and_original();
+    Process { role: ROLE, image, origin, memory, workload: sync.workload.clone() }
+}
+
+/// The Pod is ready only when the brokers run, so it belongs in the last sync wave.
+fn metadata(cluster: &Cluster, sync: &AclSync, selector: &StringMap) -> Metadata {
+    let mut meta = Metadata::in_last_sync_wave(cluster, Component::Shared, naming::acl_sync(&cluster.release.name));
+    meta.annotations.extend(sync.workload.annotations.clone());
+    let mut labels = sync.workload.labels.clone();
+    labels.extend(std::mem::take(&mut meta.labels));
+    Metadata { labels, ..meta }.with_labels(selector)
+}
+
+fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
+    let mut brokers = Vec::new();
+    for group in &cluster.groups {
+        let name = group.broker_name.as_str();
+        brokers.extend(group.members.iter().map(|member| format!("{}:{}={name}", member.fqdn, member.port)));
+    }
+    let env = tls::with_tls_env(cluster, Env::default().set("BROKERS", &brokers.join(" ")));
+    ContainerSettings {
+        command: agent::command(cluster, ROLE),
+        args: vec![SYNC_COMPONENT.to_owned()],
+        env: topics::with_agent_heap(process, env),
+        ..ContainerSettings::default()
+    }
+}
+
+/// Each Secret is optional, so that a missing one does not keep the Pod from updating the other users.
+fn passwords_volume(declared: &DeclaredUsers) -> yaml::Value {
+    let mut secrets = BTreeSet::new();
+    secrets.extend(declared.users.values().map(|user| user.secret.as_str()));
+    let sources = secrets.into_iter().map(|name| {
+        let item = mapping([("key", "password".into()), ("path", format!("{name}/password").into())]);
+        mapping([("secret", mapping([("name", name.into()), ("optional", true.into()), ("items", sequence([item]))]))])
+    });
+    mapping([("name", "passwords".into()), ("projected", mapping([("sources", sequence(sources))]))])
+}

@@ -1,0 +1,138 @@
+//! `acl.sync` in `render`, `plan` and `client`.
+
+use std::fmt::Write as _;
+
+use serde_json::Value;
+use support::{CommandOutput, TempDir};
+
+use crate::rmq;
+
+const MODES: [&str; 3] = ["create", "update", "prune"];
+
+fn values(mode: &str, users: &str) -> String {
+    format!("proxy: {{enabled: true}}\nacl: {{enabled: true, adminSecret: admin, sync: {mode}, users: [{users}]}}\n")
+}
+
+fn shop(rules: &str) -> String {
+    format!("{{name: shop, secret: shop, rules: [{rules}]}}")
+}
+
+/// Runs the CI gate of `rmq plan --help`.
+fn gate(old: &str, new: &str) -> CommandOutput {
+    let dir = TempDir::new().with_file("old.yaml", old).with_file("new.yaml", new);
+    rmq(["plan", "old.yaml", "new.yaml", "--fail-on", "stop", "--fail-on-unknown"]).current_dir(dir.path()).run()
+}
+
+#[test]
+fn the_gate_fails_exactly_for_a_revocation_without_effect() {
+    // Each user with the requests that it may make, one bit for each of pub and sub on `a`, pub on `b`, and sub on `g`.
+    let users = [
+        (String::new(), None),
+        (shop("{topic: a}"), Some(0b0011)),
+        (shop("{topic: a, allow: pub}, {topic: a, allow: sub}"), Some(0b0011)),
+        (shop("{topic: a, allow: pub}, {group: g, allow: sub}"), Some(0b1001)),
+        (shop("{topic: '*', allow: pub}, {topic: '*', allow: sub}"), Some(0b0111)),
+    ];
+    let pairs = users.iter().flat_map(|old| users.iter().map(move |new| (old, new)));
+    let cases = pairs.flat_map(|pair| MODES.map(|mode| (mode, pair)));
+    for (mode, ((old, before), (new, after))) in support::sweep::sample(cases) {
+        let output = gate(&values(mode, old), &values(mode, new));
+        let is_removed = before.is_some() && after.is_none();
+        let is_narrowed = before.zip(*after).is_some_and(|(before, after): (i32, i32)| before & !after != 0);
+        let has_no_effect = (is_removed && mode != "prune") || (is_narrowed && mode == "create");
+        let case = format!("{mode}: {old} -> {new}\n{}", output.transcript());
+        assert_eq!(output.code, i32::from(has_no_effect), "{case}");
+        assert!(!(is_removed || is_narrowed) || output.stdout.contains("user shop"), "{case}");
+        assert!(mode == "create" || !output.stdout.contains("StatefulSet"), "{case}");
+        assert!(mode == "create" || !output.stdout.contains("rocketmq-proxy"), "{case}");
+    }
+}
+
+#[test]
+fn every_change_of_the_mode_is_assessed() {
+    let user = shop("{topic: a}");
+    for (old, new) in MODES.iter().flat_map(|old| MODES.map(|new| (*old, new))).filter(|(old, new)| old != new) {
+        let output = gate(&values(old, &user), &values(new, &user));
+        assert_eq!(output.code, 0, "{old} -> {new}: {}", output.transcript());
+        assert_eq!(output.stdout.contains("set by hand are overwritten"), old == "create", "{}", output.stdout);
+        assert_eq!(output.stdout.contains("including those created by hand"), new == "prune", "{}", output.stdout);
+    }
+}
+
+#[test]
+fn the_manifests_hold_many_users_once() {
+    let mut users = String::new();
+    for index in 0..1000 {
+        write!(users, "{{name: user-{index}, secret: s{index}, rules: [{{topic: 'team-{index}-*'}}]}},").unwrap();
+    }
+    let input = values("prune", &users) + "broker: {groups: 10}\n";
+    let manifests = rmq(["render", "-f", "-"]).stdin(input).run().success();
+    for text in ["user-999", "team-999-*", "name: s999"] {
+        assert_eq!(manifests.matches(text).count(), 1, "{text}");
+    }
+}
+
+#[test]
+fn the_sync_knows_only_its_own_brokers() {
+    let input = values("prune", "") + "clusterName: own\nnamesrv: {replicas: 0, join: ['shared.example:9876']}\n";
+    let only = ["render", "own", "-f", "-", "-o", "json", "--only", "Deployment/own-acl-sync"];
+    let output = rmq(only).stdin(input).run().success();
+    assert!(output.contains("own-broker-2.") && !output.contains("shared.example"), "{output}");
+    let list: Value = serde_json::from_str(&output).unwrap();
+    let sync = list["items"].as_array().unwrap().iter().find(|object| object["kind"] == "Deployment").unwrap();
+    assert_eq!(sync["spec"]["template"]["spec"]["automountServiceAccountToken"], false);
+}
+
+#[test]
+fn values_that_the_mode_cannot_apply_are_errors() {
+    for (input, expected) in [
+        (values("create", &shop("{topic: 'pay*'}")), "cannot create a rule for the prefix `pay*`"),
+        (values("create", "{name: ops, secret: s, monitor: true}"), "cannot create a monitor"),
+        (values("update", &shop("{topic: 'p*y'}")), "`*` may only come last"),
+        (values("update", "") + "agent: {enabled: false}", "needs the agent"),
+        (values("prune", "").replace(", users: []", ""), "would delete every user"),
+        (values("prune", "").replace("[]", "null"), "would delete every user"),
+    ] {
+        let output = rmq(["render", "-f", "-"]).stdin(input).run();
+        assert!(output.code == 2 && output.stderr.contains(expected), "{}", output.transcript());
+    }
+}
+
+#[test]
+fn the_sample_client_uses_what_its_user_may_use() {
+    let users = format!(
+        "{{name: sender, secret: s, rules: [{{topic: orders, allow: pub}}]}}, {}, \
+         {{name: billing, secret: b, rules: [{{topic: 'pay*'}}, {{group: 'billing-*', allow: sub}}]}}",
+        shop("{topic: carts}, {group: cart-readers}")
+    );
+    let input = values("prune", &users) + "topics: [{name: orders}, {name: carts}, {name: payments}]\n";
+    let client = |user: &[&str]| {
+        let arguments = ["client", "-f", "-", "--lang", "go", "--from", "same-namespace", "--file", "main.go"];
+        rmq([&arguments, user].concat()).stdin(input.clone()).run()
+    };
+    for (user, expected) in [
+        (&[][..], ["RMQ_ACCESS_KEY=shop", "\"carts\"", "\"cart-readers\""]),
+        (&["--user", "billing"], ["RMQ_ACCESS_KEY=billing", "\"payments\"", "\"billing-my-group\""]),
+    ] {
+        let program = client(user).success();
+        assert!(expected.iter().all(|text| program.contains(text)), "{program}");
+    }
+    assert!(client(&["--user", "sender"]).stderr.contains("the ACL rules do not allow this sample client"));
+    assert!(client(&["--user", "biling"]).stderr.contains("did you mean `billing`?"));
+}
+
+#[test]
+fn the_onboarding_guide_generates_its_clients() {
+    let guide = include_str!("../../docs/guides/onboard.md");
+    let values = guide.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap();
+    let dir = TempDir::new().with_file("values.yaml", values);
+    let commands: Vec<&str> = guide.lines().filter(|line| line.starts_with("rmq client ")).collect();
+    assert_eq!(commands.len(), 2);
+    for command in commands {
+        rmq(command.split(' ').skip(1)).current_dir(dir.path()).run().success();
+    }
+    for file in ["spring/application.yml", "go/main.go"] {
+        let text = std::fs::read_to_string(dir.path().join(file)).unwrap();
+        assert!(text.contains("payments") && text.contains("billing-readers"), "{text}");
+    }
+}

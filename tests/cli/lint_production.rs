@@ -1,0 +1,56 @@
+//! `rmq lint --production`.
+
+use support::{CommandOutput, TempDir};
+
+use crate::rmq;
+
+const PRODUCTION: &str = include_str!("../../examples/production.yaml");
+
+fn lint(input: &str) -> CommandOutput {
+    rmq(["lint", "--production", "--message-format", "concise", "-"]).stdin(input).run()
+}
+
+#[test]
+fn each_omission_fails_only_the_checklist() {
+    assert_eq!(lint(PRODUCTION).code, 0);
+    for (old, new, codes) in [
+        ("acl:\n  enabled: true", "acl:\n  enabled: false", &["RMQ070", "RMQ074"][..]),
+        ("sync: prune", "sync: prune\n  enforce: false", &["RMQ070"]),
+        ("sync: prune", "sync: update", &["RMQ071"]),
+        ("tls:\n  enabled: true", "tls:\n  enabled: false", &["RMQ072"]),
+        ("verify: true", "mode: preferred", &["RMQ072"]),
+        ("networkPolicy:\n  enabled: true", "networkPolicy:\n  enabled: false", &["RMQ073"]),
+        ("alerts:\n    enabled: true", "alerts:\n    enabled: false", &["RMQ075"]),
+        ("traffic: {perSecond: 200, size: 1Ki}", "", &["RMQ076"]),
+        ("version: 5.5.0", "", &["RMQ077"]),
+        ("memory: 384Mi", "memory: 256Mi", &["RMQ341", "RMQ341"]),
+        ("{requests: {memory: 1Gi}, limits: {memory: 1Gi}}", "{}", &["RMQ341"]),
+    ] {
+        let input = PRODUCTION.replace(old, new);
+        let output = lint(&input);
+        let mut found: Vec<&str> = output.stdout.split("error[").skip(1).filter_map(|rest| rest.get(..6)).collect();
+        found.sort_unstable();
+        assert_eq!((output.code, found.as_slice()), (1, codes), "{new}: {}", output.transcript());
+        rmq(["lint", "-"]).stdin(input).run().success();
+    }
+}
+
+#[test]
+fn a_comment_acknowledges_an_item_with_and_without_the_flag() {
+    let input = PRODUCTION.replace("sync: prune", "sync: update  # rmq:ignore RMQ071 users come from LDAP");
+    assert_eq!(lint(&input).code, 0);
+    rmq(["lint", "--deny", "warning", "-"]).stdin(input).run().success();
+}
+
+#[test]
+fn manifests_never_pass() {
+    let output = lint(&rmq(["render", "-f", "-"]).stdin(PRODUCTION).run().success());
+    assert!(output.code == 1 && output.stdout.contains("found no values"), "{}", output.transcript());
+}
+
+#[test]
+fn the_production_profile_passes() {
+    let dir = TempDir::new();
+    rmq(["init", "values.yaml", "--profile", "production"]).current_dir(dir.path()).run().success();
+    rmq(["lint", "--production", "--deny", "warning", "."]).current_dir(dir.path()).run().success();
+}

@@ -1,0 +1,5 @@
+acl:
+  enabled: true
+  adminSecret: rocketmq-admin
+  sync: update
+  users: [{name: orders, secret: orders-account}]
