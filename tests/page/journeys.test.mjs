@@ -20,12 +20,13 @@ export const tests = {
     await press("Try it on one machine", "radio");
     await press("Generate values");
     await press("Install", "tab");
+    await page.locator('.toggle [data-value="kubectl"]').click();
     const { bytes } = await captureDownload(page, () => press("Download manifests.yaml"));
     // Two name servers, which can share a node, and one broker.
     assert.deepEqual([...bytes.toString().matchAll(/^kind: StatefulSet$[^]*?^  replicas: (\d+)$/gm)].map(([, count]) => count), ["2", "1"]);
     await page.locator(".command", { hasText: "kubectl apply" }).getByRole("button").click();
     await page.waitForFunction(async () => (await navigator.clipboard.readText()) === "kubectl apply --server-side -f manifests.yaml");
-    assert.equal(await clicks(), 6);
+    assert.equal(await clicks(), 7);
   },
 
   "an operator with external clients gets manifests, and a link for a colleague": async (fixtures) => {
@@ -40,6 +41,7 @@ export const tests = {
     await page.locator(".map [data-node=work3]").waitFor();
     await page.locator(".outcome p.good").waitFor();
     await press("Install", "tab");
+    await page.locator('.toggle [data-value="kubectl"]').click();
     const { bytes } = await captureDownload(page, () => press("Download manifests.yaml"));
     assert.match(bytes.toString(), /brokerIP1=10\.0\.0\.3\n/);
     await press("Connect", "tab");
@@ -49,7 +51,7 @@ export const tests = {
     await colleague.page.locator(".reach").getByText("10.0.0.1:30001;10.0.0.2:30002;10.0.0.3:30003").waitFor();
     await waitForResult(colleague.page);
     assert.match(await editorText(colleague.page, "Sample client"), /10\.0\.0\.1:30001/);
-    assert.equal(await clicks(), 10);
+    assert.equal(await clicks(), 11);
   },
 
   "a user of another chart sees a finding at its line, and gets fixed manifests": async (fixtures) => {
@@ -73,7 +75,7 @@ export const tests = {
     await page.locator(".off").getByText("node2 已宕机。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
     await fixtures.screenshot(page, "telephone-chinese");
     await press("安装", "tab");
-    assert.equal((await captureDownload(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
+    assert.equal((await captureDownload(page, () => press("下载 rocketmq-chart.tgz"))).name, "rocketmq-chart.tgz");
     assert.equal(await clicks(), 4);
     await press("Values", "tab");
     await pasteIntoBox(page, readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));

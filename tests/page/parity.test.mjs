@@ -1,7 +1,7 @@
 // For every example, the web UI renders the same manifests as the native CLI. Its chart is the same too.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readdirSync } from "node:fs";
+import { mkdtempSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
 import { captureDownload, waitForResult, chooseFromMenu, openTab } from "./user.mjs";
@@ -34,10 +34,11 @@ export const tests = {
       await page.getByLabel("Name", { exact: true }).fill(name);
       await waitForResult(page);
       const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: `Download ${name}-chart.tgz` }).click());
-      execFileSync("tar", ["-xzf", "-", "-C", out], { input: bytes });
-      const expected = join(out, `${name}-expected`);
+      const directory = mkdtempSync(join(out, "exported-"));
+      execFileSync("tar", ["-xzf", "-", "-C", directory], { input: bytes });
+      const expected = join(directory, "expected");
       execFileSync(rmq, ["render", name, "-f", join(ROOT, "examples", `${example}.yaml`), "-o", "chart", "--output-dir", expected], { stdio: "ignore" });
-      execFileSync("diff", ["-r", join(out, name), expected]);
+      execFileSync("diff", ["-r", join(directory, name), expected]);
       await screenshot(page, `install-chart-${example}`);
     }
   },
