@@ -18,7 +18,7 @@ const COMPLETION_CASES: &[(&[&str], &[&str])] = &[
     (&["rmq", "ren"], &["render"]),
     (&["rmq", "render", "--on"], &["--only"]),
     (&["rmq", "render", "--only", "bro"], &["broker"]),
-    (&["rmq", "render", "-f", "values.yaml", "-o", ""], &["yaml", "json", "name"]),
+    (&["rmq", "render", "-f", "values.yaml", "-o", ""], &["yaml", "json", "name", "chart"]),
     (&["rmq", "images", "--script", "n"], &["nerdctl"]),
     // The completions omit the flag, because bash replaces only the text after `=`.
     (&["rmq", "images", "--script=n"], &["nerdctl"]),
