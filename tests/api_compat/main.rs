@@ -18,3 +18,4 @@ macro_rules! released {
 mod v05cfc9a3;
 mod v23f0c703;
 mod v38ad1d4a;
+mod vb9631158;
