@@ -11,6 +11,9 @@ pub(crate) const SYNC_FILE: &str = "users";
 /// The label `app.kubernetes.io/component` of the sync's objects.
 pub(crate) const SYNC_COMPONENT: &str = "acl-sync";
 
+/// How long a proxy caches an idle user while the sync runs.
+pub(crate) const PROXY_CACHE_SECONDS: u32 = 60;
+
 /// The resources on which a monitor has the action `List`. `rmq`'s ACL provider accepts that action for statistics,
 /// because `Get` would also allow reading messages.
 const MONITORED_RESOURCES: [&str; 3] = ["Cluster:*", "Group:*", "Topic:*"];
@@ -60,6 +63,13 @@ impl DeclaredUser {
 }
 
 impl DeclaredUsers {
+    /// Returns the names of the users' Secrets.
+    pub(crate) fn secrets(&self) -> BTreeSet<&str> {
+        let mut secrets = BTreeSet::new();
+        secrets.extend(self.users.values().map(|user| user.secret.as_str()));
+        secrets
+    }
+
     /// Returns the sync's file: `sync MODE`, and then a line `user NAME SECRET RESOURCE=ACTION,ACTION …` for each user.
     pub(crate) fn to_sync_file(&self) -> String {
         let mut text = format!("sync {}\n", self.mode.as_str());

@@ -19,7 +19,7 @@ pub(super) fn select_objects(cluster: &Cluster, objects: Vec<Rendered>, only: &[
         if only.is_empty() || only.iter().any(|selector| object.component.matches(selector)) {
             roles.extend(object.component.role());
             // The ACL sync mounts the same jar as the topics Job.
-            roles.extend((object.template == "acl-sync-deployment.yaml.j2").then_some(Role::Topics));
+            roles.extend((object.template == render::objects::ACL_SYNC_TEMPLATE).then_some(Role::Topics));
         }
     }
     roles.dedup();

@@ -49,6 +49,31 @@ fn the_gate_fails_exactly_for_a_revocation_without_effect() {
 }
 
 #[test]
+fn a_patch_that_can_stop_the_sync_fails_the_gate() {
+    let old = values("prune", &shop("{topic: a}"));
+    let container = |fields: &str| format!("containers: [{{name: acl-sync, {fields}}}]");
+    for pod in [
+        container("image: busybox"),
+        container("env: [{name: BROKERS, value: 'rocketmq-broker-0.other:10911=a'}]"),
+        container("env: [{name: TLS, value: required}]"),
+        container("volumeMounts: [{name: tmp, mountPath: /run/passwords}]"),
+        "volumes: [{name: users, configMap: {name: other}}]".to_owned(),
+        "volumes: [{name: passwords, projected: {sources: []}}]".to_owned(),
+        "initContainers: [{name: wait, image: busybox}]".to_owned(),
+    ] {
+        let target = "{kind: Deployment, name: rocketmq-acl-sync}";
+        let new =
+            format!("{old}patches: [{{target: {target}, strategic: {{spec: {{template: {{spec: {{{pod}}}}}}}}}}}]\n");
+        let output = gate(&old, &new);
+        assert!(output.code == 1 && output.stdout.contains("only while the ACL sync runs"), "{}", output.transcript());
+    }
+    for derived in ["broker: {groups: 2}", "timezone: Asia/Shanghai", "version: 5.5.1", "image: {pullSecrets: [a]}"] {
+        let output = gate(&old, &format!("{old}{derived}\n"));
+        assert!(!output.stdout.contains("only while the ACL sync runs"), "{derived}: {}", output.transcript());
+    }
+}
+
+#[test]
 fn every_change_of_the_mode_is_assessed() {
     let user = shop("{topic: a}");
     for (old, new) in MODES.iter().flat_map(|old| MODES.map(|new| (*old, new))).filter(|(old, new)| old != new) {

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::collector::EffectCollector;
-use super::comparison::{Comparison, ObjectPair, ObjectVersion};
+use super::comparison::{Comparison, ObjectPair};
 use super::config::acl::parse_acl_file;
 use super::diff::Change;
 use super::json::Lookup;
 use super::side::Side;
-use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
+use super::verdict::{Verdict, harmful};
 use super::{Effect, Severity};
 use crate::cluster::acl_users::{DeclaredUser, DeclaredUsers, PUB, SUB, SYNC_COMPONENT, SYNC_FILE};
 use crate::diagnostic::{Message, msg};
@@ -207,32 +207,4 @@ fn widened_verdict(is_followed: bool) -> Verdict {
 pub(super) fn covers_file(pair: &ObjectPair<'_>, name: &str, change: &Change<'_>) -> bool {
     let is_readable = |text: &Value| text.as_str().and_then(from_broker_file).is_some();
     pair.is_rendered_by_rmq() && name == BROKER_FILE && is_readable(change.old) && is_readable(change.new)
-}
-
-/// Returns true for the ConfigMap and the Deployment of the ACL sync.
-pub(super) fn is_sync_object(object: &ObjectVersion<'_>) -> bool {
-    object.component_label() == Some(SYNC_COMPONENT) && matches!(object.kind(), "ConfigMap" | "Deployment")
-}
-
-/// Assesses an object of the sync that only the old manifests have.
-pub(super) fn assess_removed_sync() -> Verdict {
-    let message = msg!("The ACL sync enforces the old users until you delete its Deployment");
-    let help = msg!("Helm deletes removed objects, as do Argo CD and Flux with pruning; `kubectl apply` does not");
-    Effect::new(Severity::Behind, message).help(help).into()
-}
-
-/// Assesses a changed field of the sync's ConfigMap or Deployment. [`assess`] reports the effect on the users.
-pub(super) fn assess_sync_change(change: &Change<'_>) -> Verdict {
-    let is_sync_file = |text: &Value| text.as_str().and_then(DeclaredUsers::from_sync_file).is_some();
-    match change.path().as_slice() {
-        ["data", SYNC_FILE] => reported_elsewhere_if(is_sync_file(change.old) && is_sync_file(change.new)),
-        ["metadata", ..]
-        | ["spec", "template", "metadata", ..]
-        | ["spec", "template", "spec", "volumes" | "initContainers" | "hostAliases" | "imagePullSecrets", ..]
-        | ["spec", "template", "spec", "containers", _, "env" | "image" | "imagePullPolicy" | "volumeMounts", ..] => {
-            Verdict::Harmless("users keep working while the ACL sync restarts")
-        }
-        ["spec", ..] => unknown(msg!("changes to ACL users take effect only while the ACL sync runs")),
-        _ => NOT_ASSESSED,
-    }
 }

@@ -8,6 +8,7 @@
 //! **Invariant:** a change is harmless only if a rule says so. A change that no rule matches is "not assessed".
 
 mod access;
+mod acl_sync;
 mod agent;
 mod analysis;
 mod collector;

@@ -163,8 +163,8 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
 fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     let acl = cluster.acl.as_ref()?;
     let description = Localized(
-        "Create the Secrets of the ACL users if they do not exist; Pods cannot start without them",
-        "创建各 ACL 用户的 Secret（若尚不存在）；缺少它们时 Pod 无法启动",
+        "Create the Secrets of the ACL users if they do not exist; Pods cannot become ready without them",
+        "创建各 ACL 用户的 Secret（若尚不存在）；缺少它们时 Pod 无法就绪",
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
     let admin_command = command(&acl.admin_secret, true);

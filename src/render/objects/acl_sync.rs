@@ -1,7 +1,5 @@
 //! The Deployment that keeps the brokers' ACL users equal to the values, and the ConfigMap with those users.
 
-use std::collections::BTreeSet;
-
 use minijinja::context;
 
 use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
@@ -16,6 +14,8 @@ use crate::render::Component;
 use crate::render::subtree::{mapping, sequence, subtree};
 use crate::values::{AclSync, LocatedResources};
 use crate::yaml;
+
+pub(in crate::render) const TEMPLATE: &str = "acl-sync-deployment.yaml.j2";
 
 /// `Role` cannot gain a variant. The sync needs the same image, credentials and jar as the topics Job.
 const ROLE: Role = Role::Topics;
@@ -40,7 +40,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         passwords => subtree(sequence([passwords_volume(&declared)])),
     };
     renderer.emit(network::config_map(metadata(cluster, sync, &labels), files)?)?;
-    renderer.emit(object("acl-sync-deployment.yaml.j2", metadata(cluster, sync, &labels), context))
+    renderer.emit(object(TEMPLATE, metadata(cluster, sync, &labels), context))
 }
 
 fn process(cluster: &Cluster, sync: &AclSync) -> Process {
@@ -76,9 +76,7 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
 
 /// Each Secret is optional, so that a missing one does not keep the Pod from updating the other users.
 fn passwords_volume(declared: &DeclaredUsers) -> yaml::Value {
-    let mut secrets = BTreeSet::new();
-    secrets.extend(declared.users.values().map(|user| user.secret.as_str()));
-    let sources = secrets.into_iter().map(|name| {
+    let sources = declared.secrets().into_iter().map(|name| {
         let item = mapping([("key", "password".into()), ("path", format!("{name}/password").into())]);
         mapping([("secret", mapping([("name", name.into()), ("optional", true.into()), ("items", sequence([item]))]))])
     });

@@ -41,6 +41,7 @@ use crate::diagnostic::Diagnostics;
 use crate::k8s::size;
 use crate::yaml;
 pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
+pub(in crate::render) use acl_sync::TEMPLATE as ACL_SYNC_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
 use metadata::{Metadata, pod_labels, string_map_subtree};
 pub use pod::UID;

@@ -10,6 +10,7 @@ use super::network::ConfigMapFile;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, network, tls, workload_object};
+use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
 use crate::cluster::config::SHARED_LIMITS;
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -78,7 +79,7 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
         }
         if cluster.acl_sync().is_some() {
             // A proxy answers from an outdated entry while it reloads it, so an idle user's entry must expire soon.
-            settings.extend(ACL_CACHE_KEYS.map(|key| (key.to_owned(), ACL_CACHE_SECONDS.into())));
+            settings.extend(ACL_CACHE_KEYS.map(|key| (key.to_owned(), PROXY_CACHE_SECONDS.into())));
         }
         settings.extend(tls::proxy_settings(cluster));
         settings.extend(settings_from_values(cluster));
@@ -218,4 +219,3 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
 }
 
 const ACL_CACHE_KEYS: [&str; 2] = ["aclCacheExpiredSeconds", "userCacheExpiredSeconds"];
-const ACL_CACHE_SECONDS: u32 = 60;

@@ -10,6 +10,7 @@ use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity, retention, security};
 use crate::cluster::Role;
 use crate::cluster::access_control::PROVIDER_KEY;
+use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
 use crate::cluster::retention::BATCH_KEY;
 use crate::cluster::threads::BROKER_POOL_SIZES;
 use crate::diagnostic::{Message, msg};
@@ -344,7 +345,9 @@ fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
             harmful(Severity::Clients, msg!("Proxies reject requests that they accepted before"))
         }
         "enableTopicMessageTypeCheck" | "enableMessageBodyEmptyCheck" => Verdict::Harmless("it removes a limit"),
-        "aclCacheExpiredSeconds" | "userCacheExpiredSeconds" if matches!(setting.new_value(), Some("60" | "300")) => {
+        "aclCacheExpiredSeconds" | "userCacheExpiredSeconds"
+            if matches!(setting.new_value().map(str::parse), Some(Ok(PROXY_CACHE_SECONDS | 300))) =>
+        {
             Verdict::Harmless("it only changes how long proxies cache an idle ACL user")
         }
         "remotingAccessAddr" => harmful(

@@ -6,7 +6,7 @@ use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use crate::analysis::plan::{Severity, access, config, security};
+use crate::analysis::plan::{Severity, config, security};
 use crate::diagnostic::msg;
 
 /// Records the verdicts on one changed field of an object. A changed file in a ConfigMap can have several verdicts.
@@ -18,9 +18,6 @@ pub(super) fn record_field_change(
 ) {
     let label = pair.new.object.label();
     match (pair.new.kind(), change.path().as_slice()) {
-        _ if access::is_sync_object(&pair.new) => {
-            collector.record(&label, change.text(), access::assess_sync_change(change));
-        }
         ("ConfigMap", ["data", key]) if !lifecycle::is_monitoring(&pair.new) && !pair.new.is_auxiliary() => {
             for (text, verdict) in config::assess_file(pair, key, change, transition) {
                 collector.record(&label, text, verdict);

@@ -9,7 +9,7 @@ use crate::analysis::plan::related::selected_workloads;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
-use crate::analysis::plan::{Effect, Severity, access, side, topics};
+use crate::analysis::plan::{Effect, Severity, acl_sync, side, topics};
 use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
 
@@ -27,7 +27,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
     let is_replacing = || comparison.old.references().objects.contains(&new.object.label());
     match new.kind() {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
-        _ if access::is_sync_object(new) => Verdict::Covered,
+        _ if acl_sync::is_sync_object(new) => Verdict::Covered,
         _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
         "Ingress" if new.is_auxiliary() || new.component_label() == Some("proxy") => service::newly_exposed_verdict(),
@@ -110,8 +110,8 @@ pub(super) fn assess_removed(
         None
     } else if old.kind() == "Ingress" && old.component_label() == Some("proxy") {
         Some(proxy_ingress_verdict())
-    } else if access::is_sync_object(old) {
-        Some(access::assess_removed_sync())
+    } else if acl_sync::is_sync_object(old) {
+        Some(acl_sync::assess_removed())
     } else if old.workload().is_some() {
         scaling::assess_removed(comparison, old)
     } else if is_kept_by_helm && matches!(old.kind(), "Namespace" | "PersistentVolumeClaim") {

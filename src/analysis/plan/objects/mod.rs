@@ -14,7 +14,7 @@ use super::related::is_related;
 use super::side::Object;
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict};
-use super::{Effect, Severity, agent};
+use super::{Effect, Severity, acl_sync, agent};
 use crate::diagnostic::msg;
 
 /// Records the effect of each added, changed or removed object, except for RocketMQ workloads that exist on both sides.
@@ -83,6 +83,9 @@ fn record_changes(
     transition: &Transition<'_>,
     collector: &mut EffectCollector,
 ) {
+    if acl_sync::is_sync_object(&pair.new) {
+        return acl_sync::record_changes(pair, changes, collector);
+    }
     let label = pair.new.object.label();
     let (template_changes, other_changes): (Vec<&Change<'_>>, _) =
         changes.iter().partition(|change| pair.new.is_auxiliary() && change.path().starts_with(&["spec", "template"]));
