@@ -4,6 +4,7 @@
 use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 
 use anyhow::{Context, Result, bail, ensure};
 
@@ -70,6 +71,8 @@ impl ClientProgram {
 
     /// Saves the program's stdout and stderr with the container logs.
     fn start(release: &Release, name: &str, command_line: &[String], mounts: Vec<PathBuf>) -> Result<Self> {
+        static STARTED: AtomicU32 = AtomicU32::new(0);
+        let name = &format!("{name}-{}", STARTED.fetch_add(1, Ordering::Relaxed));
         let testbed = &release.testbed;
         let host = testbed.network.add_pod(name)?;
         let config = ClientConfig {

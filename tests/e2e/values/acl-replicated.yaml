@@ -1,4 +1,4 @@
-# A replicated cluster with ACL. tests/e2e/released/acl.yaml was rendered from these values and small.yaml.
+# A replicated cluster with ACL. tests/e2e/released/acl*.yaml were rendered from these values and small.yaml.
 proxy: {enabled: true, replicas: 1}
 console: {enabled: false}
 topics: [{name: orders}, {name: payments}]

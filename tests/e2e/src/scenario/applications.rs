@@ -170,7 +170,7 @@ pub fn check_topics(stats: &BTreeMap<String, TopicStats>, minimum: usize) -> Res
 }
 
 /// Returns a stable address for each name server, separated by `;`. The Go client accepts only IP addresses.
-fn create_name_server_services(release: &Release) -> Result<String> {
+pub(super) fn create_name_server_services(release: &Release) -> Result<String> {
     let mut addresses = Vec::new();
     for pod in release.pods("namesrv") {
         let spec = json!({"selector": {"statefulset.kubernetes.io/pod-name": pod.name}, "ports": [{"port": NAME_SERVER_PORT}]});

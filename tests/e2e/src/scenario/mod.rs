@@ -235,6 +235,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::clients::SCENARIO,
     &acl::clients::THROUGHPUT,
     &acl::sync::SCENARIO,
+    &acl::sync::BY_HELM,
     &acl::rollouts::UPGRADED,
     &acl::rollouts::ENABLED,
     &acl::rollouts::VERSION_5_5_1,

@@ -108,13 +108,13 @@ fn run(
 }
 
 /// Wraps the old manifests in a minimal chart, and installs that chart with Helm.
-fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
+pub(super) fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
     let chart = release.testbed.scratch.dir("released-chart")?;
     fs::create_dir_all(chart.join("templates"))?;
     fs::write(chart.join("Chart.yaml"), "apiVersion: v2\nname: rocketmq\nversion: 0.0.1\n")?;
     fs::write(chart.join("manifests.yaml"), manifests)?;
     fs::write(chart.join("templates/all.yaml"), r#"{{ .Files.Get "manifests.yaml" }}"#)?;
-    helm.run(&["install", Release::DEFAULT_NAME, &chart.display().to_string(), "-n", NAMESPACE]).map(drop)
+    helm.run(&["install", Release::DEFAULT_NAME, &chart.display().to_string(), "-n", &release.namespace]).map(drop)
 }
 
 /// Upgrades the Helm release to the current chart, and checks that Helm deletes `OLD_SCRIPTS_CONFIG_MAP`.

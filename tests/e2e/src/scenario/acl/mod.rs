@@ -2,6 +2,7 @@
 
 pub mod clients;
 pub mod matrix;
+mod revoked;
 pub mod rollouts;
 pub mod sync;
 

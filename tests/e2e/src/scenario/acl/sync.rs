@@ -5,6 +5,8 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
+use super::{ROCKETMQ_5_5_1, revoked};
+use crate::helm::{Helm, parse_objects};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::release::Release;
@@ -12,18 +14,35 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::accounts::{ADMIN_CREDENTIALS, ORDERS_PASSWORD, add_password_secrets, run_in_toolbox};
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::helm::CHART;
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, store_emptied, topics};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, store_emptied, topics, upgrade};
 use crate::testbed::BROKERS_PER_GROUP;
+use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "acl-sync",
-    description: "a cluster switches to `acl.sync: prune`; a user is then added, narrowed, given a new password and \
-            removed, with no restart and no failed send of another user",
+    description: "a cluster from rmq b9631158 switches to `acl.sync: prune`; users are then added, narrowed, given a \
+            new password and removed, with no restart and no failed send of another user",
     tier: RunTier::All,
-    tools: &[ROCKETMQ_5],
-    run,
+    tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::GrpcMixture],
+    run: |harness, measured| run(harness, measured, "5.5.0", None),
 };
+
+pub const BY_HELM: Scenario = Scenario {
+    name: "acl-sync-helm",
+    description: "like `acl-sync`, but with Helm 3 and RocketMQ 5.5.1",
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::GoProducers, Tool::GrpcMixture, Tool::Helm],
+    run: |harness, measured| run(harness, measured, "5.5.1", Some(Helm::v3(&harness.testbed)?)),
+    ..SCENARIO
+};
+
+/// What rmq b9631158 rendered for acl-replicated.yaml and small.yaml. Do not edit: it represents a live cluster.
+const RELEASED_MANIFESTS: &str = "tests/e2e/released/acl-provider.yaml";
+const NAMESPACE: &str = "synced";
+
+/// The number of users while a broker is down.
+const MANY_USERS: usize = 1000;
 
 const ORDERS: [&str; 2] = ["orders", ORDERS_PASSWORD];
 const BILLING: [&str; 2] = ["billing", "first-pa55word"];
@@ -31,53 +50,87 @@ const RENEWED_BILLING: [&str; 2] = ["billing", "second-pa55word"];
 const SYNC_PODS: &str = "rocketmq-acl-sync";
 
 /// The times that docs/accounts.md states.
-const CHANGE_TIMEOUT: Duration = Duration::from_mins(3);
+pub(super) const CHANGE_TIMEOUT: Duration = Duration::from_mins(3);
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 
-fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    harness.delete_shared_cluster()?;
-    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml"];
-    let release = Release::prepare(&harness.testbed, "synced", &arguments, |_| Ok(()))?;
-    add_password_secrets(&release)?;
-    release.add_secret("billing-account", &json!({"password": BILLING[1]}))?;
-    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-    await_cluster_ready(&release, measured)?;
-    topics::await_topics_created(&release)?;
-    Assertion::Accounts.label_error(switch_to_prune(&release))?;
+/// Applies the values with `acl.sync: prune`.
+pub(super) struct Installer {
+    pub(super) release: Release,
+    helm: Option<Helm>,
+}
 
-    let servers = faults::pod_restart_counts(&release);
+impl Installer {
+    /// Declares `orders` and these users.
+    pub(super) fn apply(&self, users: &[Value]) -> Result<()> {
+        let rules = json!([{"topic": "orders"}, {"topic": "payments"}, {"group": "*", "allow": "sub"}]);
+        let orders = json!({"name": ORDERS[0], "secret": "orders-account", "rules": rules});
+        let users = [&[orders], users].concat();
+        let file = self.release.testbed.scratch.path("users.json").display().to_string();
+        std::fs::write(&file, json!({"acl": {"sync": "prune", "users": users}}).to_string())?;
+        let Some(helm) = &self.helm else { return self.release.upgrade(&["-f", &file]).map(drop) };
+        let mut arguments = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
+        arguments.extend(self.release.render_arguments().iter().map(String::as_str));
+        arguments.extend(["-f", &file]);
+        helm.run_with_post_renderer(&arguments).map(drop)
+    }
+}
+
+fn run(harness: &mut Harness, measured: &mut Measurements, version: &str, helm: Option<Helm>) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    let (version, topics) = (format!("version={version}"), format!("topics={}", revoked::topics()));
+    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", &version, "--set-json", &topics];
+    let installer = &Installer { release: Release::prepare(testbed, NAMESPACE, &arguments, |_| Ok(()))?, helm };
+    let release = &installer.release;
+    add_password_secrets(release)?;
+    release.add_secret("billing-account", &json!({"password": BILLING[1]}))?;
+    let manifests = std::fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS))?;
+    let old = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &manifests)?);
+    match &installer.helm {
+        Some(helm) => Assertion::Helm.label_error(upgrade::install(helm, &old, &manifests))?,
+        None => Assertion::ApiServer.label_error(old.apply(&old.objects))?,
+    }
+    await_cluster_ready(&old, measured)?;
+    topics::await_topics_created(&old)?;
+    Assertion::Accounts.label_error(switch_to_prune(installer))?;
+
+    let servers = faults::pod_restart_counts(release);
     let proxy = release.pods("proxy").first().context("no proxy")?.uid.clone();
-    let others = connect(&release, ORDERS)?;
+    let others = connect(release, ORDERS)?;
     for other in &others {
         other.await_first_message()?;
         other.driver().start_producing("payments", Duration::from_millis(50), None)?;
     }
-    let renewed = Assertion::Accounts.label_error(change_user(&release, measured))?;
+    let renewed = Assertion::Accounts.label_error(change_user(installer, measured))?;
     for other in &others {
         let sent = other.driver().stop_producing("payments")?;
         ensure!(sent.tried == sent.acknowledged && sent.tried > 0, "another user's sends: {}", sent.summary());
         measured.notes.push(format!("another user: {} sends, none failed", sent.tried));
     }
     drop(others);
-    faults::ensure_no_restart(&release, &servers)?;
+    Assertion::Accounts.label_error(revoked::check_every_client(installer, &billing(&["pay*"]), measured))?;
+    Assertion::Accounts.label_error(add_many_users(installer, measured))?;
+    faults::ensure_no_restart(release, &servers)?;
     ensure!(release.pods("proxy").iter().all(|pod| pod.uid == proxy), "the proxy was replaced");
 
-    Assertion::Accounts.label_error(revoke_while_down(&release, &renewed, measured))?;
+    Assertion::Accounts.label_error(revoke_while_down(installer, &renewed, measured))?;
     let log = release.pod_logs(SYNC_PODS);
     for password in [ORDERS[1], BILLING[1], RENEWED_BILLING[1], ADMIN_CREDENTIALS[1]] {
         ensure!(!log.contains(password), "the log contains a password");
     }
     drop(renewed);
-    harness.delete_release(&release)
+    harness.delete_release(release)
 }
 
 /// The brokers have imported the user `orders` themselves. The sync must find nothing to write for it.
-fn switch_to_prune(release: &Release) -> Result<()> {
+fn switch_to_prune(installer: &Installer) -> Result<()> {
+    let release = &installer.release;
+    faults::await_all_rollouts(release)?;
     for command in ["createUser -u manual -p manual-pa55word", "updateAcl -s User:orders -r Topic:audit -a Sub -d Deny"]
     {
         run_in_toolbox(release, &format!("sh mqadmin {command} -c DefaultCluster"))?;
     }
-    apply_users(release, &[])?;
+    installer.apply(&[])?;
     faults::await_all_rollouts(release)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let log = release.pod_logs(SYNC_PODS);
@@ -87,18 +140,22 @@ fn switch_to_prune(release: &Release) -> Result<()> {
 }
 
 /// Adds, narrows and renews the user `billing`. Returns its clients with the new password.
-fn change_user<'a>(release: &'a Release, measured: &mut Measurements) -> Result<[Traffic<'a>; 2]> {
+fn change_user<'a>(installer: &'a Installer, measured: &mut Measurements) -> Result<[Traffic<'a>; 2]> {
+    let release = &installer.release;
     let clients = connect(release, BILLING)?;
     let without_secret = json!({"name": "a-ghost", "secret": "missing"});
-    apply_users(release, &[billing(&["orders", "pay*"]), without_secret])?;
+    installer.apply(&[billing(&["orders", "pay*"]), without_secret])?;
     await_access(&clients, [true, true], "added user", measured)?;
     await_log(release, "User a-ghost is unchanged: Secret missing does not exist", CHANGE_TIMEOUT)?;
     ensure!(release.pods("acl-sync").iter().all(|pod| !pod.snapshot().is_ready), "a missing Secret is not visible");
 
-    apply_users(release, &[billing(&["pay*"])])?;
+    installer.apply(&[billing(&["pay*"])])?;
     await_access(&clients, [false, true], "narrowed rule", measured)?;
     faults::await_all_rollouts(release)?;
 
+    let secret =
+        json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "billing-account", "namespace": NAMESPACE}});
+    release.testbed.client().patch(&secret, "", &json!({"stringData": {"password": RENEWED_BILLING[1]}}))?;
     // This kubelet does not refresh the files of a running Pod.
     for pod in release.pods("acl-sync") {
         let volume = pod.snapshot().volumes.get("passwords").cloned().context("no volume of passwords")?;
@@ -111,22 +168,54 @@ fn change_user<'a>(release: &'a Release, measured: &mut Measurements) -> Result<
     Ok(renewed)
 }
 
+/// Adds [`MANY_USERS`], and checks that a new sync Pod then has nothing to write.
+fn add_many_users(installer: &Installer, measured: &mut Measurements) -> Result<()> {
+    let (release, start) = (&installer.release, Instant::now());
+    installer.apply(&[many_users(), vec![billing(&["pay*"])]].concat())?;
+    faults::await_all_rollouts(release)?;
+    measured.notes.push(format!("{MANY_USERS} users added after {:.0} s", start.elapsed().as_secs_f64()));
+    ensure!(start.elapsed() < CHANGE_TIMEOUT, "adding the users took {:?}", start.elapsed());
+    let old = release.pods("acl-sync").pop().context("no sync")?;
+    ensure!(release.pod_logs(&old.name).contains("rules of team-999 updated"), "the users are missing");
+    release.testbed.client().delete(&old.object_reference(), &json!({}))?;
+    let log = wait_for("a new sync", CHANGE_TIMEOUT, || {
+        let new = release.pods("acl-sync").into_iter().find(|pod| pod.uid != old.uid && pod.snapshot().is_ready);
+        Ok(new.map(|pod| release.pod_logs(&pod.name)))
+    })?;
+    ensure!(!["created", "updated", "deleted"].iter().any(|verb| log.contains(verb)), "the sync wrote again:\n{log}");
+    Ok(())
+}
+
+fn many_users() -> Vec<Value> {
+    let mut users = Vec::new();
+    for number in 0..MANY_USERS {
+        let rules = json!([{"topic": format!("team-{number}-*")}, {"group": format!("team-{number}"), "allow": "sub"}]);
+        users.push(json!({"name": format!("team-{number}"), "secret": "orders-account", "rules": rules}));
+    }
+    users
+}
+
 /// Removes `billing` while a replica is down, and empties the other one. The first then becomes the master.
-fn revoke_while_down(release: &Release, clients: &[Traffic<'_>; 2], measured: &mut Measurements) -> Result<()> {
+fn revoke_while_down(installer: &Installer, clients: &[Traffic<'_>; 2], measured: &mut Measurements) -> Result<()> {
+    let release = &installer.release;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let mut replicas = release.pods("broker");
     replicas.retain(|pod| pod.name != master.name);
     let [stale, emptied] = replicas.as_slice() else { anyhow::bail!("the group does not have two replicas") };
     stale.keep_down()?;
-    apply_users(release, &[])?;
+    installer.apply(&many_users())?;
     await_access(clients, [false, false], "removed user", measured)?;
     emptied.keep_down()?;
     store_emptied::empty_directory(emptied.snapshot().volumes.get("store").context("a broker without a store")?)?;
-    for (pod, change) in [(stale, "user billing deleted"), (emptied, "rules of orders updated")] {
+    for (pod, change) in [(stale, "user billing deleted"), (emptied, "rules of team-999 updated")] {
+        let line = format!("{}: {change}", pod.name);
+        let earlier = release.pod_logs(SYNC_PODS).matches(&line).count();
         pod.allow_restart();
         wait_for("the broker's start", CHANGE_TIMEOUT, || Ok(is_listening(release, pod)?.then_some(())))?;
         let started = Instant::now();
-        await_log(release, &format!("{}: {change}", pod.name), START_TIMEOUT)?;
+        wait_for(&line, START_TIMEOUT, || {
+            Ok((release.pod_logs(SYNC_PODS).matches(&line).count() > earlier).then_some(()))
+        })?;
         measured.notes.push(format!("{change}: {:.1} s after the broker's start", started.elapsed().as_secs_f64()));
     }
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
@@ -152,14 +241,6 @@ fn is_listening(release: &Release, pod: &PodHandle) -> Result<bool> {
 fn billing(topics: &[&str]) -> Value {
     let rules: Vec<Value> = topics.iter().map(|topic| json!({"topic": topic})).collect();
     json!({"name": BILLING[0], "secret": "billing-account", "rules": rules})
-}
-
-/// Applies the values with these users after `orders`.
-fn apply_users(release: &Release, users: &[Value]) -> Result<()> {
-    let mut settings = vec![r#"acl.sync="prune""#.to_owned()];
-    settings.extend(users.iter().enumerate().map(|(index, user)| format!("acl.users[{}]={user}", index + 1)));
-    let arguments: Vec<&str> = settings.iter().flat_map(|setting| ["--set-json", setting]).collect();
-    release.upgrade(&arguments).map(drop)
 }
 
 /// Starts a direct client, and one that uses the proxy.
