@@ -27,7 +27,7 @@ pub struct Console {
 impl Console {
     /// Returns true if the console is exposed outside the Kubernetes cluster.
     pub fn is_outside(&self) -> bool {
-        self.ingress.is_some() || *self.service != ServiceType::ClusterIp
+        !self.publications().is_empty() || *self.service != ServiceType::ClusterIp
     }
 
     /// Returns true if RocketMQ Dashboard needs session affinity, because its replicas do not share login sessions.

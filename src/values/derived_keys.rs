@@ -3,6 +3,10 @@
 use super::Mode::{self, Controller, Dledger, Replicated};
 use crate::rocketmq::keys::{ConfigClass, ConfigFile, Key, Table};
 
+/// The help for a key that pushes metrics.
+pub(crate) const OTLP_HELP: &str = "remove it: the servers offer Prometheus metrics (`metrics.enabled`); for OTLP, \
+                                    scrape them with an OpenTelemetry Collector, as in docs/metrics.md";
+
 /// The broker.conf keys that `rmq` sets in every mode, as (key, help shown if the user sets the key).
 pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("brokerClusterName", "set `clusterName`"),
@@ -14,7 +18,7 @@ pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("enableControllerMode", "set `mode`"),
     ("enableDLegerCommitLog", "set `mode`"),
     ("listenPort", "set `broker.port`"),
-    ("metricsExporterType", "set `metrics.enabled`"),
+    ("metricsExporterType", OTLP_HELP),
     ("metricsPromExporterHost", "remove it: it must be 0.0.0.0, or the metrics port binds to the advertised address"),
     ("metricsPromExporterPort", "set `metrics.port`"),
     ("namesrvAddr", "set `namesrv.replicas` and `namesrv.port`: `rmq` lists all name servers"),

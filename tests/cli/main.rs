@@ -36,6 +36,7 @@ mod no_object;
 mod output_dir;
 mod pasted;
 mod patches;
+mod platform;
 mod post_render;
 mod render;
 mod resource_list;

@@ -83,7 +83,7 @@ fn expand_braces(path: &str) -> Vec<String> {
     {
         return choices.split(',').flat_map(|choice| expand_braces(&format!("{before}{choice}{after}"))).collect();
     }
-    vec![path.replace("[]", "[0]").replace(".N.", ".0.")]
+    vec![path.replace("[]", "[0]").replace("services.N.", "services.rocketmq-namesrv.").replace(".N.", ".0.")]
 }
 
 /// tests/rules/flips.txt lists a changed value for every field. tests/rules/flips.rs keeps that list complete.

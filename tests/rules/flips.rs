@@ -1,8 +1,8 @@
 //! Every field of the values has an effect: the test changes each leaf field once, in values where the field applies.
 //!
 //! A row of `flips.txt` is `PATH BASE VALUE`. The base is a file in `bases` or `examples`, and the value is JSON. In a
-//! path, `{a,b}` expands to several rows, `[]` is the first item, and `N` is group 0. `refused` before the value marks
-//! a key that accepts no other value.
+//! path, `{a,b}` expands to several rows, `[]` is the first item, and `N` is group 0 or a Service. `refused` before
+//! the value marks a key that accepts no other value.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -140,7 +140,7 @@ fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
 
 /// Replaces the placeholders `[]` and `N` in a path of `flips.txt` with index 0.
 fn concrete_path(path: &str) -> String {
-    path.replace("[]", "[0]").replace(".N.", ".0.")
+    path.replace("[]", "[0]").replace("services.N.", "services.rocketmq-namesrv.").replace(".N.", ".0.")
 }
 
 fn set_json_arg(path: &str, row: &FieldMutation) -> String {

@@ -116,6 +116,7 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "nodes": if uses_real_nodes { nodes::fetch_node_tools()? } else { Value::Null },
         "types": crds::download_all()?,
         "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
+        "traefik": if is_needed("traefik") { Some(nodes::fetch_traefik()?) } else { None },
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
         "java8Home": if is_needed("java-8") { Some(nodes::fetch_jdk_8()?) } else { None },

@@ -31,12 +31,13 @@ fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Se
         Role::Proxy => &[Listener::Main, Listener::Grpc],
         // A name server or broker with a proxy in its Pod is skipped: clients can connect to that proxy instead.
         Role::NameServer | Role::Broker if !has_proxy => &[Listener::Main],
+        Role::Console if topology.inventory.ingress_to(server.workload).is_some() => &[Listener::Main],
         _ => return None,
     };
     let pod = Pod::new(server);
     // With `proxiesOnly`, `rmq` closes name servers and brokers to clients on purpose.
     let proxy = topology.servers_with_role(Role::Proxy).next();
-    if server.role != Role::Proxy && proxy.is_some() && topology.is_rendered(server) {
+    if matches!(server.role, Role::NameServer | Role::Broker) && proxy.is_some() && topology.is_rendered(server) {
         return None;
     }
     let closed = |listener: &Listener| {

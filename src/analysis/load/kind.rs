@@ -113,8 +113,9 @@ pub(crate) fn is_third_party_values(fields: &Mapping) -> bool {
     let is_known = |name: &str| is_values_key(name) || matches!(name, "apiVersion" | "kind" | "metadata" | "spec");
     let is_typo = |name: &str| crate::diagnostic::nearest(name, values_keys()).is_some();
     let (known, unknown): (Vec<_>, Vec<_>) = fields.iter().partition(|entry| is_known(&entry.key));
+    let shared = known.iter().filter(|entry| values::is_shared_key(&entry.key)).count();
     !unknown.is_empty()
-        && unknown.len() >= known.len()
+        && unknown.len() + shared >= known.len() - shared
         && !has_rmq_specific_key(fields)
         && !unknown.iter().any(|entry| is_typo(&entry.key))
 }

@@ -11,6 +11,7 @@ mod access;
 mod acl_sync;
 mod agent;
 mod analysis;
+mod autoscaling;
 mod collector;
 mod comparison;
 mod config;

@@ -190,13 +190,13 @@ fn model_container(process: &Process) -> Container {
 }
 
 /// Builds the model of RocketMQ Dashboard. `is_outside` says whether it is exposed outside the Kubernetes cluster, and
-/// has the source location of the Ingress or the Service type.
+/// has the source location of its host name or the Service type.
 fn model_console(console: &crate::cluster::Console) -> Console {
     let requires_login = console.login != Login::Nobody;
     let allows_anonymous_access = console.open;
     Console {
-        is_outside: match &console.ingress {
-            Some(ingress) => ingress.with(true),
+        is_outside: match console.publications().first() {
+            Some(publication) => publication.host.with(true),
             None => console.service.with(console.is_outside()),
         },
         is_guarded: requires_login || allows_anonymous_access,

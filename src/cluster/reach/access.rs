@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{Endpoint, ExternalEndpoint};
 use crate::cluster::Listener;
 use crate::cluster::model::ModelSource;
+use crate::cluster::publication::Publication;
 use crate::cluster::{
     Advertised, Cluster, ClusterNode, Controllers, External, ExternalAddress, Fact, Member, Metrics, Release, Role,
     naming,
@@ -238,22 +239,21 @@ fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let external_grpc_port = proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port);
     let remoting_port = *proxies.remoting_port;
     let mut grpc = endpoint(ports::PROXY_GRPC, external_grpc_port);
-    if let Some(ingress) = &cluster.resolved().proxy_ingress {
-        let address = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
-        grpc.outside = Some(ExternalEndpoint::from_address(address, ports::HTTPS.into()));
+    if let Some(Publication { host, port, .. }) = cluster.proxy_publications().first() {
+        let address = ExternalAddress { at: name.clone(), address: host.value.to_owned(), is_node: false };
+        grpc.outside = Some(ExternalEndpoint::from_address(address, u32::from(*port)));
     }
     vec![grpc, endpoint(remoting_port, remoting_port)]
 }
 
-/// Returns the endpoint of RocketMQ Dashboard, if enabled. Its external address is that of the Ingress, else that of
+/// Returns the endpoint of RocketMQ Dashboard, if enabled. Its external address is its host name, else that of
 /// the first node or the load balancer.
 fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     let console = cluster.console.as_ref()?;
     let name = naming::console(&cluster.release.name);
-    let outside = match (&console.ingress, *console.service) {
-        (Some(ingress), _) => {
-            let address = ExternalAddress { at: name.clone(), address: ingress.host.clone(), is_node: false };
-            Some((address, ingress.port()))
+    let outside = match (console.publications().first(), *console.service) {
+        (Some(Publication { host, port, .. }), _) => {
+            Some((ExternalAddress { at: name.clone(), address: host.value.to_owned(), is_node: false }, *port))
         }
         (None, ServiceType::ClusterIp) => None,
         (None, ServiceType::NodePort) => {

@@ -1,7 +1,7 @@
 //! Resolves the name servers, proxies, console, metrics, toolbox and smoke test.
 
 use super::images::mirrored_reference;
-use super::{ResolveInput, pod_addresses, resolve_process};
+use super::{ResolveInput, platform, pod_addresses, resolve_process};
 use crate::cluster::{
     Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
@@ -63,7 +63,10 @@ pub(super) fn proxies(
     let has_node_ports = proxy.service == ServiceType::NodePort;
     proxy.enabled.then(|| Proxies {
         process: resolve_process(input, Role::Proxy, image.mirrored_and_original(), &proxy.workload, Some(jvm)),
-        replicas: input.field_fact("proxy.replicas", proxy.replicas),
+        replicas: match platform::autoscaling(input).min_replicas {
+            Some(minimum) => input.field_fact("proxy.autoscaling.minReplicas", minimum),
+            None => input.field_fact("proxy.replicas", proxy.replicas),
+        },
         service: input.field_fact("proxy.service", proxy.service),
         node_port: has_node_ports.then(|| input.field_fact("proxy.nodePort", proxy.node_port)),
         remoting_port: match proxy.service {

@@ -10,8 +10,10 @@ mod components;
 mod conflicts;
 mod controllers;
 mod images;
+mod platform;
 mod release;
 mod reserved;
+mod selectors;
 mod storage;
 mod tls;
 mod topics;
@@ -20,6 +22,8 @@ mod version;
 
 use std::collections::BTreeMap;
 
+use serde::de::DeserializeOwned;
+
 use crate::cluster::{
     Advertised, Cluster, ClusterNode, External, Fact, Jvm, Memory, Process, Release, Resources, Role, naming,
 };
@@ -27,7 +31,7 @@ use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::k8s::Quantity;
 use crate::k8s::patch;
-use crate::values::schema::defaults;
+use crate::values::schema::{Fields, defaults};
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
 use crate::yaml::Node;
 
@@ -136,8 +140,11 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     let external = resolve_external(&input);
     let mut annotations = loaded.annotations.clone();
     annotations.retain(|name, _| is_propagated_annotation(name));
+    annotations.extend(platform::string_map(input.yaml_node_at("commonAnnotations")));
+    let mut labels = loaded.labels.clone();
+    labels.extend(platform::string_map(input.yaml_node_at("commonLabels")));
     let mut cluster = Cluster {
-        labels: loaded.labels.clone(),
+        labels,
         annotations,
         cluster_name: input.values.cluster_name.clone(),
         mode: input.field_fact("mode", input.values.mode),
@@ -171,6 +178,8 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     };
     *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster);
     conflicts::check(&input, &cluster, &mut diagnostics);
+    platform::check(&input, &cluster, &mut diagnostics);
+    selectors::check_empty_labels(&input, &mut diagnostics);
     storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster, &mut diagnostics);
@@ -190,8 +199,9 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Reso
             .collect()
     };
     let field = "broker.coordinator.resources";
-    let written = defaults::section_with_defaults(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
-    let coordinator = resolve_resources(input, field, &values::schema::decode(&written).unwrap_or_default());
+    let written = decode_section(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
+    let coordinator = resolve_resources(input, field, &written);
+    let text_at = |field| input.yaml_node_at(field).and_then(Node::as_str).map(str::to_owned);
     let init = resolve_resources(input, "initResources", init_resources);
     let has_ingress = proxy.enabled && !proxy.ingress.host.is_empty();
     values::Resolved {
@@ -209,7 +219,33 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Reso
         init_resources: init.into(),
         clients: clients::allowed_clients(input),
         acl_sync: accounts::acl_sync(input),
+        gateway: None,
+        autoscaling: platform::autoscaling(input),
+        service_annotations: platform::service_annotations(input),
+        ip_family_policy: text_at("ipFamilyPolicy"),
+        log_level: text_at("logs.level"),
+        logs_json: text_at("logs.format").is_some_and(|format| format == "json"),
+        user_container_resources: user_container_resources(input, cluster),
     }
+}
+
+/// Decodes a validated section that the typed values have no field for.
+fn decode_section<T: DeserializeOwned + Default>(fields: Fields, node: Option<&Node>) -> T {
+    values::schema::decode(&defaults::section_with_defaults(fields, node)).unwrap_or_default()
+}
+
+fn user_container_resources(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<values::LocatedResources> {
+    const FIELDS: Fields = &[&[values::requests_field(&[]), values::limits_field(&[])]];
+    let mut all = Vec::new();
+    for Process { role, workload, .. } in cluster.processes() {
+        for (list, containers) in [("initContainers", &workload.init_containers), ("sidecars", &workload.sidecars)] {
+            for (index, container) in containers.iter().enumerate() {
+                let field = format!("{}.{list}[{index}].resources", role.section());
+                all.push(resolve_resources(input, &field, &decode_section(FIELDS, container.get("resources"))).into());
+            }
+        }
+    }
+    all
 }
 
 /// Returns true if the annotation should be copied to rendered objects. The bookkeeping annotations of kubectl and
@@ -293,7 +329,8 @@ fn resolve_process(
     }
     let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
-    let mut workload = values::Workload { zones, ..workload.clone() };
+    let mut workload = values::Workload { zones, ..platform::with_inherited(input, role.section(), workload) };
+    workload.resolved.gateway = platform::gateway(input, role);
     // Decoding the values drops source locations, which findings about these constraints need.
     for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
         constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));

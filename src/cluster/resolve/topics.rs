@@ -60,7 +60,14 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
     }
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     // The topic is empty in a rule for a consumer group, and a prefix can be meant for future topics.
-    let is_known = |name: &str| name.is_empty() || name.ends_with('*') || topics.iter().any(|topic| topic.name == name);
+    let has_traces = cluster.brokers.config_switch("traceTopicEnable") == Some(true);
+    let trace_topic = cluster.broker_setting("msgTraceTopicName").filter(|_| has_traces);
+    let is_known = |name: &str| {
+        name.is_empty()
+            || name.ends_with('*')
+            || trace_topic == Some(name)
+            || topics.iter().any(|topic| topic.name == name)
+    };
     for (user_index, user) in users {
         for (rule_index, rule) in user.rules.iter().enumerate() {
             if is_known(&rule.topic) {

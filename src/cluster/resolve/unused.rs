@@ -1,9 +1,9 @@
 //! Reports keys that are set but have no effect because of other values.
 
 use super::ResolveInput;
-use crate::cluster::{Advertised, Cluster, Metrics, Role};
+use crate::cluster::{Advertised, Cluster, Console, Metrics, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
-use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
+use crate::values::{AntiAffinity, Autoscaling, Exposure, Mode, PersistenceType, ServiceType, Values};
 
 /// Reports each key that has no effect, and names the setting that makes it ineffective.
 pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
@@ -123,6 +123,15 @@ impl UnusedKeyChecker<'_> {
         if proxy.enabled && proxy.ingress.host.is_empty() {
             self.report_section("proxy.ingress", &["host"], "no Ingress is rendered without `proxy.ingress.host`");
         }
+        if proxy.enabled {
+            self.check_gateway(Role::Proxy);
+            let Autoscaling { min_replicas, max_replicas, .. } = self.cluster.resolved().autoscaling;
+            if min_replicas.is_some() {
+                self.report(&["proxy.replicas"], "the autoscaler sets the number of proxies");
+            } else if max_replicas.is_none() {
+                self.report_section("proxy.autoscaling", &[], "`proxy.autoscaling.maxReplicas` is not set");
+            }
+        }
         if self.cluster.shares_name_servers() {
             self.report_section("namesrv", &["replicas", "join"], "`namesrv.replicas` is 0");
         } else if !self.values.namesrv.persistence.enabled {
@@ -164,12 +173,25 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    fn check_gateway(&mut self, role: Role) {
+        let section = format!("{}.gateway", role.section());
+        match super::platform::gateway(self.input, role) {
+            None => self.report_section(&section, &["host", "name", "createRoute"], "the Gateway has no `host`"),
+            Some(gateway) if !gateway.create_route => {
+                let fields = ["sectionName", "annotations"].map(|key| format!("{section}.{key}"));
+                self.report(&fields.each_ref().map(String::as_str), "`createRoute` is false");
+            }
+            Some(_) => {}
+        }
+    }
+
     /// Reports the RocketMQ Dashboard (`console`) keys that its exposure and login settings leave unused.
     fn check_console(&mut self) {
         let console = &self.values.console;
         if !console.enabled {
             return self.report_section("console", &[], "`console.enabled` is false");
         }
+        self.check_gateway(Role::Console);
         if console.service != ServiceType::NodePort {
             self.report(&["console.nodePort"], "this node port is only used with `console.service: NodePort`");
         }
@@ -185,7 +207,7 @@ impl UnusedKeyChecker<'_> {
                 &["console.auth.open"],
                 "with `console.auth.existingSecret`, RocketMQ Dashboard always requires a login",
             );
-        } else if console.service == ServiceType::ClusterIp && console.ingress.host.is_empty() {
+        } else if !self.cluster.console.as_ref().is_some_and(Console::is_outside) {
             self.report(
                 &["console.auth.open"],
                 "RocketMQ Dashboard already requires no login, and is not exposed externally",

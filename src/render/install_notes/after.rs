@@ -2,6 +2,7 @@
 
 use super::{Phase, Step, step};
 use crate::clients::code::topic_command;
+use crate::cluster::publication::Route;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::i18n::Localized;
@@ -144,25 +145,33 @@ fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
     Some(console_step)
 }
 
-/// Returns the step that tells the user how to reach RocketMQ Dashboard: by Ingress, external address or port-forward.
+const OPEN_CONSOLE: Localized = Localized("Open RocketMQ Dashboard: {}", "打开控制台：{}");
+
+/// Returns the step that tells the user how to reach RocketMQ Dashboard: by route, external address or port-forward.
 fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -> Step {
     let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
     let endpoint = access.services.iter().find(|endpoint| endpoint.role == Role::Console);
     let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());
     let make_step = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
-    if let Some(ingress) = &console.ingress {
+    if let Some(publication) = console.publications().first() {
+        let arguments = match publication.route {
+            Route::Ingress { .. } => format!("-n {namespace} get ingress {name}"),
+            Route::Gateway(gateway) if gateway.create_route => {
+                let namespace = if gateway.namespace.is_empty() { namespace } else { &gateway.namespace };
+                format!("-n {namespace} get gateways.gateway.networking.k8s.io {}", gateway.name)
+            }
+            Route::Gateway(_) => return make_step(OPEN_CONSOLE, &publication.url(), String::new()),
+        };
         let description = Localized(
             "Open RocketMQ Dashboard at {} once its host name resolves to the address that this command shows",
             "在 {} 打开控制台；你的 DNS 须将此名称指向以下命令显示的地址",
         );
-        let scheme = if ingress.tls_secret.is_empty() { "http" } else { "https" };
-        let text = format!("kubectl -n {namespace} get ingress {name}");
-        return make_step(description, &format!("{scheme}://{}", ingress.host), text);
+        return make_step(description, &publication.url(), format!("kubectl {arguments}"));
     }
     match (*console.service, outside) {
         (_, Some(outside)) => {
             let address = format!("http://{}:{}", outside.address, outside.port);
-            make_step(Localized("Open RocketMQ Dashboard: {}", "打开控制台：{}"), &address, String::new())
+            make_step(OPEN_CONSOLE, &address, String::new())
         }
         (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
             let description =

@@ -26,6 +26,7 @@ pub(super) fn prerequisite_steps(cluster: &Cluster) -> Vec<Step> {
         certificate_step(cluster),
         console_users_step(cluster),
         console_certificate_step(cluster),
+        autoscaling_step(cluster),
     ];
     all.into_iter().flatten().collect()
 }
@@ -51,6 +52,16 @@ fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     let range = &cluster.external.node_port_range;
     let flag = format!("--service-node-port-range={}-{}", range.first, range.last);
     node_ports::needs_other_range(cluster).then(|| prerequisite_step(description, &[], flag))
+}
+
+fn autoscaling_step(cluster: &Cluster) -> Option<Step> {
+    let description = Localized(
+        "If the proxies already run without an autoscaler, they drop to one Pod until it restores {}; \
+         docs/platform.md shows how to avoid that",
+        "如果 Proxy 已在运行且尚无自动扩缩容，它们会先缩到一个 Pod，再恢复到 {} 个；避免的方法见 docs/zh/platform.md",
+    );
+    let proxies = cluster.proxies.as_ref().filter(|_| cluster.resolved().autoscaling.max_replicas.is_some())?;
+    Some(prerequisite_step(description, &[&proxies.replicas.to_string()], ""))
 }
 
 fn zones_step(cluster: &Cluster) -> Option<Step> {

@@ -6,7 +6,7 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{self, ConfigMapFile};
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::probe::exec_action;
-use super::{ObjectRenderer, agent, object, tls, topics};
+use super::{ObjectRenderer, agent, object, topics};
 use crate::cluster::acl_users::{DeclaredUsers, SYNC_COMPONENT, SYNC_FILE};
 use crate::cluster::{Cluster, Memory, Process, Resources, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -65,7 +65,7 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
         let name = group.broker_name.as_str();
         brokers.extend(group.members.iter().map(|member| format!("{}:{}={name}", member.fqdn, member.port)));
     }
-    let env = tls::with_tls_env(cluster, Env::default().set("BROKERS", &brokers.join(" ")));
+    let env = agent::with_env(cluster, Env::default().set("BROKERS", &brokers.join(" ")));
     ContainerSettings {
         command: agent::command(cluster, ROLE),
         args: vec![SYNC_COMPONENT.to_owned()],

@@ -6,7 +6,8 @@ use minijinja::context;
 
 use super::metadata::Metadata;
 use super::network::ConfigMapFile;
-use super::{ObjectRenderer, object, pod};
+use super::pod::Env;
+use super::{ObjectRenderer, object, pod, tls};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::k8s::digest;
@@ -87,6 +88,15 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     };
     let forward = if role == Role::Broker && cluster.forwards() { ",forward" } else { "" };
     Some(format!("-javaagent:{}/{}={arguments}{forward}", cluster.agent_dir(role), naming::AGENT_JAR))
+}
+
+/// Adds the variables that tell the agent how to connect and how to log.
+pub(super) fn with_env(cluster: &Cluster, env: Env) -> Env {
+    with_log_format(cluster, tls::with_tls_env(cluster, env))
+}
+
+pub(super) fn with_log_format(cluster: &Cluster, env: Env) -> Env {
+    if cluster.resolved().logs_json && cluster.has_agent() { env.set("RMQ_LOG_FORMAT", "json") } else { env }
 }
 
 /// Returns the command that starts the agent in its own JVM.

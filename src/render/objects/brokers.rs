@@ -10,7 +10,7 @@ use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
 use super::{
-    Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, tls, workload_object,
+    Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, workload_object,
 };
 use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
@@ -123,18 +123,30 @@ fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType
         .collect()
 }
 
-/// Returns the ports of the headless Service.
+/// Returns the ports of the headless Service: every port on which a broker is reached, because a service mesh uses
+/// mutual TLS only for declared ports.
 ///
-/// The main port is omitted if the exposure type gives each replica a different one. This applies even to a single
-/// replica, so that scaling up does not remove a Service port. A standalone broker cannot scale up, so its main port is
-/// always listed.
+/// If each replica has its own port, the name includes the ordinal, also for a single replica. Scaling up then renames
+/// no port. Users' patches address ports by index, so the replication port keeps its position.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
-    let is_standalone = replication.is_none();
-    let lists_main_port = is_standalone || !cluster.external.exposure.has_port_per_replica();
-    let member = if lists_main_port { group.members.first() } else { None };
-    let main_port = member.map(|member| ("broker".to_owned(), member.port));
-    main_port.into_iter().chain(replication).collect()
+    let has_one_port = replication.is_none() || !cluster.external.exposure.has_port_per_replica();
+    let main_port = group.members.first().filter(|_| has_one_port).map(|member| ("broker".to_owned(), member.port));
+    let mut ports: Vec<Port> = main_port.into_iter().chain(replication).collect();
+    for member in &group.members {
+        let suffix = if has_one_port { String::new() } else { format!("-{}", member.ordinal) };
+        let own_replication = group.copy_port().map(|_| group.copy_port_of(member, *cluster.version));
+        for (name, port) in [
+            (format!("broker{suffix}"), Some(member.port)),
+            (format!("vip{suffix}"), group.vip_port(member)),
+            (format!("replication-{}", member.ordinal), own_replication),
+        ] {
+            if let Some(port) = port.filter(|port| ports.iter().all(|(_, declared)| declared != port)) {
+                ports.push((name, port));
+            }
+        }
+    }
+    ports
 }
 
 /// Returns the name and number of the replication or Raft port.
@@ -159,8 +171,14 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
     // With forwarding, the preStop hook takes up to 135 s instead of 45 s.
     let grace_period = GRACE_PERIOD_SECONDS + if cluster.forwards() { 90 } else { 0 };
     let anti_affinity = *cluster.brokers.anti_affinity;
-    let settings =
-        PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid, selector: None };
+    let settings = PodSettings {
+        component,
+        grace_period,
+        anti_affinity,
+        annotations,
+        uid: group.uid,
+        ..PodSettings::new(process)
+    };
     let extra_context = context! {
         headless => naming::headless(&name),
         config => config_map_name(cluster, &name),
@@ -183,7 +201,7 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
     let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));
     let server = java::server_container(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
     ContainerSettings {
-        env: tls::with_tls_env(cluster, server.env),
+        env: agent::with_env(cluster, server.env),
         ports: container_ports(group).into_iter().chain(BuiltinMetrics::for_group(cluster, group).port()).collect(),
         probes: Some((
             probe_handlers(cluster, group),

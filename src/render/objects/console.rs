@@ -2,16 +2,17 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, selector, string_map_subtree};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
+use super::routes::{self, Backend};
 use super::spring_boot::{self, ConfigFiles};
-use super::{Object, ObjectRenderer, network, object, workload_object};
+use super::{Object, ObjectRenderer, network, workload_object};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
-use crate::values::{AntiAffinity, Ingress, ServiceType};
+use crate::values::{AntiAffinity, ServiceType};
 use crate::yaml;
 
 const COMPONENT: Component = Component::Part(Role::Console);
@@ -48,9 +49,7 @@ const STICKY_SERVICE_ANNOTATION: (&str, &str) = ("traefik.ingress.kubernetes.io/
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(console) = &cluster.console else { return Ok(()) };
     renderer.emit(service(cluster, console))?;
-    if let Some(spec) = &console.ingress {
-        renderer.emit(ingress(cluster, console, spec))?;
-    }
+    routes::render(cluster, &backend(cluster, console), &console.publications(), renderer)?;
     let files = config_files(cluster, console, renderer)?;
     let deployment = deployment(cluster, console, &files);
     renderer.emit(files.into_config_map(cluster)?)?;
@@ -62,7 +61,7 @@ fn config_files<'a>(
     console: &'a Console,
     renderer: &mut ObjectRenderer,
 ) -> Result<ConfigFiles<'a>, Diagnostics> {
-    let mut files = ConfigFiles::new(&console.process, &naming::console(&cluster.release.name), renderer)?;
+    let mut files = ConfigFiles::new(cluster, &console.process, &naming::console(&cluster.release.name), renderer)?;
     if console.login == Login::Accounts {
         for (name, text) in ACL_LOGIN_FILES {
             files.add(name, text.to_owned());
@@ -93,24 +92,16 @@ fn service(cluster: &Cluster, console: &Console) -> Object {
     network::service(cluster, "console-service.yaml.j2", meta, *console.service, extra_context)
 }
 
-fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
-    let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
-    meta.annotations.extend(sticky_session_annotation(console, STICKY_INGRESS_ANNOTATION));
-    meta.annotations.extend(spec.annotations.clone());
-    let hosts = ("hosts", sequence([spec.host.as_str().into()]));
-    let tls = || sequence([mapping([hosts, ("secretName", spec.tls_secret.as_str().into())])]);
-    let extra_context = context! {
-        class => subtree(text_or_null(&spec.class_name)),
-        tls => subtree(if spec.tls_secret.is_empty() { yaml::Value::Null } else { tls() }),
-        host => &spec.host,
-        port => console.port,
-    };
-    object("console-ingress.yaml.j2", meta, extra_context)
+fn backend(cluster: &Cluster, console: &Console) -> Backend {
+    let mut ingress_annotations = StringMap::new();
+    ingress_annotations.extend(sticky_session_annotation(console, STICKY_INGRESS_ANNOTATION));
+    let service = naming::console(&cluster.release.name);
+    Backend { role: Role::Console, service, port: console.port, ingress_annotations }
 }
 
-/// Returns the annotation `(name, value)` if RocketMQ Dashboard is behind an Ingress and needs sticky login sessions.
+/// Returns the annotation `(name, value)` if RocketMQ Dashboard is behind a route and needs sticky login sessions.
 fn sticky_session_annotation(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
-    (console.ingress.is_some() && console.has_sessions()).then(|| (name.to_owned(), value.to_owned()))
+    (!console.publications().is_empty() && console.has_sessions()).then(|| (name.to_owned(), value.to_owned()))
 }
 
 fn deployment(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> Object {
@@ -168,8 +159,8 @@ fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> C
         .set("ROCKETMQ_CONFIG_ISVIPCHANNEL", "false")
         .set("ROCKETMQ_CONFIG_DATAPATH", DATA_PATH)
         .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &is_login_required.to_string());
-    if console.ingress.is_some() {
-        // The Dashboard rejects logins that appear to be cross-site. Behind an Ingress, it must read the browser's host
+    if !console.publications().is_empty() {
+        // The Dashboard rejects logins that appear to be cross-site. Behind a route, it must read the browser's host
         // from the forwarded headers. The strategy `framework` is unsafe: it copies these headers unchecked into the
         // request's URL, on which the Dashboard bases its login and permission checks.
         env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "native");
@@ -188,7 +179,7 @@ fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> C
         env = env.set_from_secret("ROCKETMQ_CONFIG_ACCESSKEY", &acl.admin_secret, "username");
         env = env.set_from_secret("ROCKETMQ_CONFIG_SECRETKEY", &acl.admin_secret, "password");
     }
-    env = spring_boot::with_logging_env(files, env);
+    env = spring_boot::with_logging_env(cluster, files, env);
     if replaces_index_page(console) {
         let locations = format!("file:{}/,classpath:/public/", files.absolute_path(PUBLIC_DIR));
         env = env.set_default("SPRING_WEB_RESOURCES_STATICLOCATIONS", &locations, &console.process.workload.extra_env);

@@ -50,7 +50,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
             .into_iter()
             .chain(copy_offsets)
             .collect(),
-        env: tls::with_tls_env(cluster, env),
+        env: agent::with_env(cluster, env),
         resources: resources::resources([
             &cluster.resolved().coordinator_resources.requests,
             &cluster.resolved().coordinator_resources.limits,

@@ -27,7 +27,7 @@ pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<
         name: "join",
         command: agent::command(cluster, Role::Broker),
         args: vec!["join".to_owned()],
-        env: env.set_from_field("POD_NAME", "metadata.name"),
+        env: agent::with_log_format(cluster, env.set_from_field("POD_NAME", "metadata.name")),
         resources: super::resources::init_resources(cluster, [64, 128]),
         mounts: vec![pod::read_only_mount("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
     };

@@ -21,6 +21,40 @@ const MAX_ROTATED_FILES: u64 = 7;
 const CHATTY_LOGGERS: [&str; 5] =
     ["RocketmqColdCtr", "RocketmqPop", "RocketmqRemoting", "RocketmqTraffic", "RocketmqWaterMark"];
 
+const TEXT_PATTERN: &str = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n";
+
+/// The regular expressions and replacements that turn any text into the content of a JSON string. The images have no
+/// JSON encoder, and a replacement cannot compute a code point, so other control characters become spaces.
+const JSON_ESCAPES: [(&str, &str); 4] =
+    [(r"([\x22\x5c])", r"\\$1"), (r"\x0d?\x0a", r"\\n"), (r"\x09", r"\\t"), (r"[\x00-\x1f]", r"\ ")];
+
+/// Returns the pattern for one JSON object per event. The agent's `JsonLines` prints the same fields.
+fn json_pattern() -> String {
+    let mut pattern = r#"{"time":"%d{"yyyy-MM-dd'T'HH:mm:ss.SSSXXX"}","level":"%p""#.to_owned();
+    for (field, word) in [("thread", "%t"), ("logger", "%c"), ("message", "%m"), ("exception", "%ex")] {
+        let mut value = word.to_owned();
+        for (regex, replacement) in JSON_ESCAPES {
+            value = format!("%replace({value}){{'{regex}','{replacement}'}}");
+        }
+        pattern.extend([",\"", field, "\":\"", &value, "\""]);
+    }
+    pattern + "}%nopex%n"
+}
+
+/// Returns the template variables for `logs.level` and `logs.format`.
+pub(super) fn settings(cluster: &Cluster) -> Value {
+    let level = cluster.resolved().log_level.as_deref().unwrap_or("INFO");
+    let json = cluster.resolved().logs_json;
+    context! {
+        level,
+        quiet_level => if level == "ERROR" { level } else { "WARN" },
+        debug => level == "DEBUG",
+        json,
+        // Neither pattern contains a character that XML text must escape.
+        pattern => Value::from_safe_string(if json { json_pattern() } else { TEXT_PATTERN.to_owned() }),
+    }
+}
+
 fn file_name(cluster: &Cluster, role: Role) -> String {
     let name = role.label();
     if cluster.version.is_v5() { format!("rmq.{name}.logback.xml") } else { format!("logback_{name}.xml") }
@@ -45,6 +79,7 @@ pub(super) fn render_config_file(
         // `counts` adds the error log that the liveness probe of a controller reads to detect miscounted epochs.
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,
+        ..settings(cluster)
     };
     let text = renderer.templates.render("logback.xml.j2", context)?;
     Ok(ConfigMapFile { name: file_name(cluster, role), text })

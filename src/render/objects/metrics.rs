@@ -6,12 +6,13 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::pod::{self, ContainerSettings, Env, HelperContainer, PodSettings};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::spring_boot::{self, ConfigFiles, field_values};
-use super::{Object, ObjectRenderer, java, object, workload_object};
+use super::{Object, ObjectRenderer, java, network, workload_object};
 use crate::cluster::agent::unique_name;
 use crate::cluster::{Cluster, Exporter, Metrics, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::subtree::{sequence, subtree};
+use crate::values::ServiceType;
 use crate::yaml;
 
 /// The component of the exporter and of the metrics Service. The Service has it even if it selects brokers.
@@ -28,7 +29,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         }
         Metrics::Exporter(exporter) => {
             renderer.emit(service(cluster, exporter.port, &selector(cluster, COMPONENT)))?;
-            let files = ConfigFiles::new(&exporter.process, &naming::exporter(&cluster.release.name), renderer)?;
+            let files =
+                ConfigFiles::new(cluster, &exporter.process, &naming::exporter(&cluster.release.name), renderer)?;
             let deployment = deployment(cluster, exporter, &files);
             renderer.emit(files.into_config_map(cluster)?)?;
             renderer.emit(deployment)
@@ -38,7 +40,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 
 fn service(cluster: &Cluster, port: u16, selector: &StringMap) -> Object {
     let meta = Metadata::new(cluster, COMPONENT, naming::metrics(&cluster.release.name));
-    object("metrics-service.yaml.j2", meta, context! { selector => string_map_subtree(selector), port })
+    let extra_context = context! { selector => string_map_subtree(selector), port };
+    network::service(cluster, "metrics-service.yaml.j2", meta, ServiceType::ClusterIp, extra_context)
 }
 
 fn deployment(cluster: &Cluster, exporter: &Exporter, files: &ConfigFiles<'_>) -> Object {
@@ -87,7 +90,7 @@ fn container(cluster: &Cluster, exporter: &Exporter, files: &ConfigFiles<'_>) ->
         .set("JAVA_TOOL_OPTIONS", &spring_boot::jvm_options(cluster, files))
         .set("SERVER_PORT", &exporter.port.to_string())
         .set("ROCKETMQ_CONFIG_NAMESRVADDR", &cluster.name_servers.address_list);
-    let env = spring_boot::with_logging_env(files, env);
+    let env = spring_boot::with_logging_env(cluster, files, env);
     let ports = vec![("metrics".to_owned(), port)];
     ContainerSettings {
         env,

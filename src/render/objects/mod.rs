@@ -23,6 +23,7 @@ mod policies;
 mod probe;
 mod proxies;
 mod resources;
+mod routes;
 mod smoke_test;
 mod spring_boot;
 mod store;

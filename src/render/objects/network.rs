@@ -6,7 +6,7 @@ use minijinja::{Value, context};
 
 use super::metadata::{Metadata, StringMap, pod_selector, selector, string_map_subtree};
 use super::{Object, object};
-use crate::cluster::{Cluster, External, naming};
+use crate::cluster::{Cluster, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::digest;
 use crate::render::Component;
@@ -28,7 +28,13 @@ pub(super) struct ConfigMapFile {
 pub(super) fn headless_service(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
     let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
     let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), ports };
-    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), extra_context)
+    service(
+        cluster,
+        "headless-service.yaml.j2",
+        Metadata::new(cluster, component, name),
+        ServiceType::ClusterIp,
+        extra_context,
+    )
 }
 
 /// A port of a Service, and its node port if it has one.
@@ -78,23 +84,25 @@ pub(super) fn service(
 ) -> Object {
     let balancer = match service_type {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
-        ServiceType::LoadBalancer => load_balancer_spec(&cluster.external, &mut meta),
+        ServiceType::LoadBalancer => load_balancer_spec(cluster, &mut meta),
     };
     let service = context! { type => service_type.as_str(), balancer => subtree(balancer) };
-    object(template, meta, context! { service, ..extra_context })
+    let ip_family_policy = subtree(cluster.resolved().ip_family_policy.as_deref().unwrap_or_default());
+    object(template, meta, context! { service, ip_family_policy, ..extra_context })
 }
 
 /// Returns the load balancer fields of a Service's `spec`, and adds the load balancer annotations to `meta`.
-fn load_balancer_spec(external: &External, meta: &mut Metadata) -> yaml::Value {
-    let settings = &external.load_balancer;
-    let domain = &external.domain.value;
+fn load_balancer_spec(cluster: &Cluster, meta: &mut Metadata) -> yaml::Value {
+    let settings = &cluster.external.load_balancer;
+    let domain = &cluster.external.domain.value;
+    let annotations = cluster.load_balancer_annotations(&meta.name);
     // If the user sets one of the two annotations, its value is used for both.
-    let explicit_host = HOSTNAME_ANNOTATIONS.iter().find_map(|name| settings.annotations.get(*name)).cloned();
+    let explicit_host = HOSTNAME_ANNOTATIONS.iter().find_map(|name| annotations.get(*name)).cloned();
     let derived_host = || (!domain.is_empty()).then(|| naming::external_name(&meta.name, domain));
     if let Some(host) = explicit_host.or_else(derived_host) {
         meta.annotations.extend(HOSTNAME_ANNOTATIONS.map(|name| (name.to_owned(), host.clone())));
     }
-    meta.annotations.extend(settings.annotations.clone());
+    meta.annotations.extend(annotations);
     let address = settings.addresses.get(&meta.name).filter(|address| address.parse::<Ipv4Addr>().is_ok());
     // `Cluster` is the default of Kubernetes, and is omitted.
     let policy = if settings.traffic_policy == TrafficPolicy::Cluster { "" } else { settings.traffic_policy.as_str() };

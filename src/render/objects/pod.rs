@@ -20,6 +20,10 @@ use crate::yaml::{self, Node};
 /// The default UID and GID of every container. `broker.groupOverrides` can override it for a broker group.
 pub const UID: i64 = 3000;
 
+/// These make Istio and Linkerd inject their proxy as a native sidecar. An ordinary one keeps a Job from finishing.
+const NATIVE_SIDECAR_ANNOTATIONS: [&str; 2] =
+    ["sidecar.istio.io/nativeSidecar", "config.alpha.linkerd.io/proxy-enable-native-sidecar"];
+
 /// The Pod settings that differ between components.
 pub(super) struct PodSettings<'a> {
     pub(super) component: Component,
@@ -31,6 +35,7 @@ pub(super) struct PodSettings<'a> {
     pub(super) uid: i64,
     /// The selector labels, if they are not those of `component`.
     pub(super) selector: Option<StringMap>,
+    pub(super) is_job: bool,
 }
 
 impl<'a> PodSettings<'a> {
@@ -45,6 +50,7 @@ impl<'a> PodSettings<'a> {
             annotations,
             uid: UID,
             selector: None,
+            is_job: false,
         }
     }
 }
@@ -54,7 +60,11 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let workload = &settings.process.workload;
     let mut labels = workload.labels.clone();
     labels.extend(settings.selector.unwrap_or_else(|| pod_labels(cluster, settings.component)));
-    let mut annotations = workload.pod_annotations.clone();
+    let mut annotations = StringMap::new();
+    if settings.is_job {
+        annotations.extend(NATIVE_SIDECAR_ANNOTATIONS.map(|name| (name.to_owned(), "true".to_owned())));
+    }
+    annotations.extend(workload.pod_annotations.clone());
     annotations.extend(settings.annotations);
     let is_broker = matches!(settings.component, Component::Broker(_));
     if !cluster.has_agent()

@@ -9,6 +9,7 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::ConfigMapFile;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
+use super::routes::{self, Backend};
 use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, network, tls, workload_object};
 use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
 use crate::cluster::config::SHARED_LIMITS;
@@ -17,10 +18,10 @@ use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::broker_config::shared_acl_settings;
 use crate::render::builtin_metrics::BuiltinMetrics;
-use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
+use crate::render::subtree::{port_or_null, subtree};
 use crate::rocketmq::keys::{ConfigFile, KeyType};
 use crate::rocketmq::ports;
-use crate::values::{AntiAffinity, ProxyIngress};
+use crate::values::AntiAffinity;
 
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
@@ -46,10 +47,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     files.extend(cluster.has_agent().then(|| agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
     renderer.emit(service(cluster, proxies))?;
-    if let Some(spec) = &cluster.resolved().proxy_ingress {
-        renderer.emit(ingress(cluster, spec))?;
-    }
+    routes::render(cluster, &backend(cluster), &cluster.proxy_publications(), renderer)?;
     renderer.emit(deployment(cluster, proxies, checksum))?;
+    if let Some(autoscaler) = autoscaler(cluster, proxies) {
+        renderer.emit(autoscaler)?;
+    }
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
 
@@ -134,22 +136,35 @@ const NGINX_SETTINGS: [(&str, &str); 4] = [
     ("proxy-body-size", "0"),
 ];
 
-fn ingress(cluster: &Cluster, spec: &ProxyIngress) -> Object {
-    let mut meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
+fn backend(cluster: &Cluster) -> Backend {
     let protocol = ("backend-protocol", if cluster.tls.is_some() { "GRPCS" } else { "GRPC" });
+    let mut ingress_annotations = StringMap::new();
     for (name, value) in NGINX_SETTINGS.into_iter().chain([protocol]) {
-        meta.annotations.insert(format!("nginx.ingress.kubernetes.io/{name}"), value.to_owned());
+        ingress_annotations.insert(format!("nginx.ingress.kubernetes.io/{name}"), value.to_owned());
     }
-    meta.annotations.extend(spec.annotations.clone());
-    let tls =
-        mapping([("hosts", sequence([spec.host.as_str().into()])), ("secretName", text_or_null(&spec.tls_secret))]);
+    let service = naming::proxies(&cluster.release.name);
+    Backend { role: Role::Proxy, service, port: ports::PROXY_GRPC, ingress_annotations }
+}
+
+fn autoscaler(cluster: &Cluster, proxies: &Proxies) -> Option<Object> {
+    let autoscaling = &cluster.resolved().autoscaling;
     let extra_context = context! {
-        class => subtree(text_or_null(&spec.class_name)),
-        tls => subtree(sequence([tls])),
-        host => &spec.host,
-        port => ports::PROXY_GRPC,
+        min_replicas => *proxies.replicas,
+        max_replicas => autoscaling.max_replicas?,
+        utilization => autoscaling.target_cpu_utilization,
     };
-    super::object("proxy-ingress.yaml.j2", meta, extra_context)
+    let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
+    Some(super::object("proxy-autoscaler.yaml.j2", meta, extra_context))
+}
+
+/// Returns the `appProtocol` of the gRPC port. Only a Gateway needs to know the protocol. A service mesh that knew it
+/// would spread one client's calls over the proxies, and only one of them knows that client.
+fn grpc_protocol(cluster: &Cluster) -> &'static str {
+    match cluster.proxy_gateway() {
+        None => "tcp",
+        Some(_) if cluster.requires_tls() => "https",
+        Some(_) => "kubernetes.io/h2c",
+    }
 }
 
 /// With ACL, a proxy fetches users and permissions from the brokers, using its own credentials.
@@ -166,6 +181,7 @@ fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
     let extra_context = context! {
         selector => string_map_subtree(selector(cluster, COMPONENT)),
         grpc => ports::PROXY_GRPC,
+        grpc_protocol => grpc_protocol(cluster),
         grpc_on_nodes => subtree(port_or_null(grpc_node_port)),
         remoting => *proxies.remoting_port,
         remoting_on_nodes => subtree(port_or_null(remoting_node_port)),
@@ -186,6 +202,7 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
     let extra_context = context! {
         config => naming::config_map_v2(&name, ""),
         replicas => *proxies.replicas,
+        is_autoscaled => cluster.resolved().autoscaling.max_replicas.is_some(),
     };
     workload_object("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra_context)
 }
@@ -210,7 +227,7 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     ContainerSettings {
         command: vec!["java".to_owned()],
         args: jvm_args.into_iter().chain(config_args).collect(),
-        env: tls::with_tls_env(cluster, env),
+        env: agent::with_env(cluster, env),
         ports: ports.into_iter().chain(BuiltinMetrics::new(cluster).port()).collect(),
         probes: Some((ProbeHandlers { readiness, ..ProbeHandlers::tcp(grpc) }, &PROBE_TIMINGS)),
         pre_stop: PRE_STOP_COMMAND.map(str::to_owned).to_vec(),

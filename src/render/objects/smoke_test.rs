@@ -40,7 +40,7 @@ pub(super) fn toolbox_script(cluster: &Cluster) -> String {
 /// Returns the Job. `content_hash` is the suffix of its name.
 pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Object {
     let test = &cluster.smoke_test;
-    let settings = PodSettings { grace_period: 5, ..PodSettings::new(&test.process) };
+    let settings = PodSettings { grace_period: 5, is_job: true, ..PodSettings::new(&test.process) };
     let env = Env::default()
         .set_from_field("POD_UID", "metadata.uid")
         .set("ROCKETMQ_HOME", &cluster.image.home)

@@ -1,11 +1,9 @@
 //! The heap, logs and config files of the two Spring Boot applications: RocketMQ Dashboard and the exporter.
 
-use minijinja::context;
-
 use super::metadata::{Metadata, StringMap};
 use super::network::{self, ConfigMapFile};
 use super::pod::{self, Env};
-use super::{Object, ObjectRenderer, tls};
+use super::{Object, ObjectRenderer, logback, tls};
 use crate::cluster::agent::unique_name;
 use crate::cluster::{Cluster, Process, naming};
 use crate::diagnostic::Diagnostics;
@@ -43,6 +41,7 @@ impl<'a> ConfigFiles<'a> {
     /// Starts with a Logback file that logs only to stdout. The images' own log files can exceed the size limit of
     /// `/tmp`, which evicts the Pod.
     pub(super) fn new(
+        cluster: &Cluster,
         process: &'a Process,
         deployment: &str,
         renderer: &mut ObjectRenderer,
@@ -56,7 +55,7 @@ impl<'a> ConfigFiles<'a> {
             files: Vec::new(),
             items: Vec::new(),
         };
-        files.add(LOGBACK_FILE, renderer.templates.render("spring-boot-logback.xml.j2", context! {})?);
+        files.add(LOGBACK_FILE, renderer.templates.render("spring-boot-logback.xml.j2", logback::settings(cluster))?);
         Ok(files)
     }
 
@@ -117,8 +116,10 @@ pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String 
 }
 
 /// Selects the rendered Logback file, unless the user's `extraEnv` selects another one.
-pub(super) fn with_logging_env(files: &ConfigFiles<'_>, env: Env) -> Env {
-    env.set_default("LOGGING_CONFIG", &files.absolute_path(LOGBACK_FILE), &files.process.workload.extra_env)
+pub(super) fn with_logging_env(cluster: &Cluster, files: &ConfigFiles<'_>, env: Env) -> Env {
+    let extra_env = &files.process.workload.extra_env;
+    let env = env.set_default("LOGGING_CONFIG", &files.absolute_path(LOGBACK_FILE), extra_env);
+    if cluster.resolved().logs_json { env.set_default("SPRING_MAIN_BANNERMODE", "off", extra_env) } else { env }
 }
 
 /// Returns the heap of a Spring Boot application, unless the user's `extraEnv` may size it.

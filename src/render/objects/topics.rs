@@ -3,7 +3,7 @@
 use minijinja::context;
 
 use super::pod::{ContainerSettings, Env, PodSettings};
-use super::{ObjectRenderer, agent, java, tls, workload_object};
+use super::{ObjectRenderer, agent, java, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::{Cluster, Process, Role, Topics, naming, scripts};
 use crate::diagnostic::Diagnostics;
@@ -12,7 +12,7 @@ use crate::values::{ConsumerGroup, Topic, TopicAccess};
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
     renderer.emit_job(|content_hash| {
-        let settings = PodSettings { grace_period: 1, ..PodSettings::new(&topics.process) };
+        let settings = PodSettings { grace_period: 1, is_job: true, ..PodSettings::new(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
         workload_object("topics-job.yaml.j2", cluster, name, settings, container(cluster, topics), context! {})
     })
@@ -66,7 +66,7 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     ContainerSettings {
         command: agent::command(cluster, Role::Topics),
         args: ["topics".to_owned()].into_iter().chain(lines).collect(),
-        env: with_agent_heap(&topics.process, tls::with_tls_env(cluster, env)),
+        env: with_agent_heap(&topics.process, agent::with_env(cluster, env)),
         ..ContainerSettings::default()
     }
 }

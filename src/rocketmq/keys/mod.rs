@@ -17,6 +17,7 @@
 
 mod dependency;
 mod entry;
+mod needs;
 mod renames;
 mod table;
 mod value;
@@ -31,6 +32,7 @@ pub fn about(key: &str) -> Option<[&'static str; 2]> {
 
 pub(crate) use dependency::{Dependency, OWN_PACKAGE};
 pub use entry::{Choices, ConfigClass, DefaultValue, Key, KeyType, VersionRange};
+pub(crate) use needs::{NEEDS, Need, Setting};
 pub(crate) use renames::find_rename;
 pub use table::{Absence, ConfigFile, Table, TableMatch, for_version, versions_with};
 pub use value::{ValueProblem, check_value};

@@ -9,11 +9,12 @@ use super::{Failure, Fetched, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request, 
 const ROCKETMQ_SELECTOR: &str = "--selector=app.kubernetes.io/name=rocketmq";
 
 /// The kinds that a user may not be allowed to list, or that may not be installed, each with its selector.
-const OPTIONAL_KINDS: [(&str, Option<&str>); 5] = [
+const OPTIONAL_KINDS: [(&str, Option<&str>); 6] = [
     ("nodes", None),
     ("resourcequotas,limitranges", None),
     ("persistentvolumes", Some(ROCKETMQ_SELECTOR)),
     ("ingresses.networking.k8s.io", None),
+    ("httproutes.gateway.networking.k8s.io,grpcroutes.gateway.networking.k8s.io", None),
     ("certificates.cert-manager.io", None),
 ];
 

@@ -28,9 +28,9 @@ section! {
         "The listen port of the first broker. If 0, it is 10911, or 30011 with `external.type: nodePort`.",
         "第一个 Broker 的端口。0 表示自动选择：`external.type: nodePort` 时为 30011，否则为 10911。";
     "portStep" port_step: u16 = Kind::count(4, 1, 1000),
-        "The port offset between brokers in a group, with node ports or the host network. It must then be at least \
+        "The port offset between brokers in a group, with node ports or load balancers. It must then be at least \
          3, because each broker also uses its port minus 2.",
-        "同组相邻 Broker 的端口间隔，仅用于节点端口和主机网络。此时至少为 3，因为每个 Broker 还使用比自身端口小 2 的端口。";
+        "同组相邻 Broker 的端口间隔，仅用于节点端口和负载均衡器。此时至少为 3，因为每个 Broker 还使用比自身端口小 2 的端口。";
     "groupPortStride" group_port_stride: u16 = Kind::count(20, 1, 10_000),
         "The port offset between broker groups. Leave room for replicas that you may add later, because ports cannot \
          change.",

@@ -12,6 +12,8 @@ use crate::yaml::Node;
 
 /// The field type of a map of user-defined labels.
 pub(super) const LABELS_KIND: Kind = Kind::TextMap { key: &format::USER_LABEL_KEY, value: &format::LABEL_VALUE };
+/// The field type of the labels that a selector matches.
+pub(super) const SELECTOR_KIND: Kind = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE };
 /// The field type of a map of annotations.
 pub(super) const ANNOTATIONS_KIND: Kind = Kind::TextMap { key: &format::ANNOTATION_KEY, value: &format::TEXT };
 
@@ -30,7 +32,7 @@ section! {
         #[doc(hidden)]
         #[serde(skip)]
         zones: Option<Fact<u32>>,
-        /// For brokers, these are settings of the whole cluster. `cluster::resolve` sets them.
+        /// The component's Gateway, and for brokers the settings of the whole cluster. `cluster::resolve` sets them.
         #[doc(hidden)]
         #[serde(skip)]
         resolved: Box<super::Resolved>
@@ -44,7 +46,7 @@ section! {
     "podAnnotations" pod_annotations: StringMap = ANNOTATIONS_KIND,
         "Extra Pod annotations. Changing them restarts the Pods.",
         "Pod 的注解，修改会重启 Pod。";
-    "nodeSelector" node_selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
+    "nodeSelector" node_selector: StringMap = SELECTOR_KIND,
         "Node labels required to schedule the Pods (`spec.nodeSelector`).",
         "节点必须具备这些标签才能运行这些 Pod。";
     "tolerations" tolerations: Vec<Node> = Kind::Objects(Fragment::Tolerations),
@@ -137,7 +139,7 @@ pub(super) const fn resources_field(fields: &'static [&'static [Field]]) -> Fiel
 }
 
 /// Returns the definition of `resources.requests`. `default` holds (resource name, quantity) pairs.
-pub(super) const fn requests_field(default: &'static [(&'static str, &'static str)]) -> Field {
+pub(crate) const fn requests_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "requests",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
@@ -147,7 +149,7 @@ pub(super) const fn requests_field(default: &'static [(&'static str, &'static st
 }
 
 /// Returns the definition of `resources.limits`. `default` holds (resource name, quantity) pairs.
-pub(super) const fn limits_field(default: &'static [(&'static str, &'static str)]) -> Field {
+pub(crate) const fn limits_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "limits",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },

@@ -1,7 +1,8 @@
 //! RocketMQ Dashboard, which the values call `console`.
 
 use super::common::{ANNOTATIONS_KIND, Workload};
-use crate::values::schema::{Kind, format};
+use super::platform::GATEWAY_FIELDS;
+use crate::values::schema::{Field, Kind, format};
 use crate::values::{ServiceType, StringMap};
 
 section! {
@@ -26,6 +27,12 @@ section! {
     "ingress" ingress: Ingress = Kind::Section(&[Ingress::FIELDS]),
         "An Ingress for RocketMQ Dashboard.",
         "控制台的 Ingress。";
+    + Field::new(
+        "gateway",
+        Kind::Section(&[GATEWAY_FIELDS]),
+        "An HTTPRoute for RocketMQ Dashboard, which then requires a login. See docs/platform.md.",
+        "控制台的 HTTPRoute，使用时须启用登录。见 docs/zh/platform.md。",
+    );
     "auth" auth: ConsoleAuth = Kind::Section(&[ConsoleAuth::FIELDS]),
         "Access control for RocketMQ Dashboard, whose users can delete topics and send messages.",
         "谁可以使用控制台：它能删除主题、发送消息。";

@@ -110,8 +110,8 @@ section! {
         "Prometheus metrics. They are built into RocketMQ 5.1 and later; 4.9 needs an exporter.",
         "Prometheus 指标。RocketMQ 从 5.1 起内置；4.9 需要 exporter。";
     "logs" logs: Logs = Kind::Section(&[Logs::FIELDS]),
-        "Logging for name servers and brokers.",
-        "NameServer 和 Broker 的日志。";
+        "Logging for the servers. `level` and `format` also apply to RocketMQ Dashboard and the exporter.",
+        "各服务端的日志。`level` 和 `format` 也适用于控制台和 exporter。";
     "toolbox" toolbox: Toolbox = Kind::Section(&[Toolbox::FIELDS, MQADMIN_RESOURCES, COMMON]),
         "A separate Pod for `mqadmin`, which would otherwise use a broker's memory.",
         "用来运行 `mqadmin` 的 Pod。在 Broker 中运行会占用 Broker 的内存。";

@@ -17,7 +17,7 @@ macro_rules! section {
         $name:ident $({ $($(#[$serde:meta])* $shared:ident: $shared_type:ty),+ })?;
         $(
             $key:literal $field:ident: $type:ty = $kind:expr, $doc:literal, $doc_zh:literal $(, $mark:ident)?;
-            $(+ $row:expr;)?
+            $(+ $row:expr;)*
         )*
     ) => {
         #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
@@ -29,7 +29,7 @@ macro_rules! section {
 
         impl $name {
             pub(super) const FIELDS: &[crate::values::schema::Field] =
-                &[$(crate::values::schema::Field::new($key, $kind, $doc, $doc_zh)$(.$mark())?, $($row,)?)*];
+                &[$(crate::values::schema::Field::new($key, $kind, $doc, $doc_zh)$(.$mark())?, $($row,)*)*];
         }
     };
 }
@@ -45,6 +45,7 @@ mod namesrv;
 mod network;
 mod operation;
 mod patches;
+mod platform;
 mod proxy;
 mod resolved;
 mod tls;
@@ -55,5 +56,7 @@ pub use {
     operation::*, proxy::*, resolved::*, tls::*, topics::*,
 };
 
+pub(crate) use platform::*;
+
 /// The top-level fields, in the order in which the reference pages and `rmq init` list them.
-pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS];
+pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS, SHARED_FIELDS];

@@ -1,8 +1,8 @@
 //! External access, network policies and DNS.
 
-use super::common::ANNOTATIONS_KIND;
+use super::common::{ANNOTATIONS_KIND, SELECTOR_KIND};
 use crate::k8s::PortRange;
-use crate::values::schema::{Kind, format};
+use crate::values::schema::{Field, Kind, format};
 use crate::values::{Advertise, DnsStrategy, Exposure, StringMap, TrafficPolicy};
 
 section! {
@@ -53,6 +53,20 @@ section! {
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Service annotations for your cloud provider, for example to request an internal load balancer.",
         "给云平台的注解，例如创建内网负载均衡器。";
+    + Field::new(
+        "services",
+        Kind::Table {
+            key: &format::NAME,
+            fields: &[&[Field::new(
+                "annotations",
+                ANNOTATIONS_KIND,
+                "Annotations for this Service. They override those for all load balancers.",
+                "该 Service 的注解，会覆盖所有负载均衡器共用的同名注解。",
+            )]],
+        },
+        "Settings for single load balancers, keyed by Service name.",
+        "单个负载均衡器的设置，以其 Service 名为键。",
+    );
 }
 
 section! {
@@ -67,8 +81,6 @@ section! {
          empty, every source may connect. See docs/security.md.",
         "允许连接 NameServer、Broker 和 Proxy 的客户端。集群自身的 Pod 始终可以连接。留空则不限制来源。见 docs/zh/security.md。";
 }
-
-const SELECTOR_KIND: Kind = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE };
 
 section! {
     /// A source of client connections: either an address block, or the Pods that meet all of the other conditions.

@@ -3,7 +3,7 @@
 use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SMALL_RESOURCES, Workload};
 use crate::k8s::Quantity;
 use crate::values::StringMap;
-use crate::values::schema::{Kind, format};
+use crate::values::schema::{Field, Kind, format};
 
 section! {
     /// Prometheus metrics.
@@ -85,6 +85,18 @@ section! {
         "The size limit of the log volume. Log files use at most half, because Kubernetes evicts a Pod that exceeds \
          the limit.",
         "日志卷的大小。日志最多占用一半，因为卷写满时 Kubernetes 会驱逐 Pod。";
+    + Field::new(
+        "level",
+        Kind::Choice { default: "INFO", words: &["DEBUG", "INFO", "WARN", "ERROR"] },
+        "The lowest level that is logged. The agent's few lines are always logged.",
+        "记录日志的最低级别。agent 的少量日志始终记录。",
+    );
+    + Field::new(
+        "format",
+        Kind::Choice { default: "text", words: &["text", "json"] },
+        "The log format. With `json`, each event is one line, including its stack trace. See docs/platform.md.",
+        "日志格式。取 `json` 时，每个事件连同堆栈只占一行。见 docs/zh/platform.md。",
+    );
 }
 
 section! {

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Agent, AllowedClient, NamesrvPersistence, ProxyIngress, SyncMode, Workload};
+use super::{Agent, AllowedClient, Autoscaling, Gateway, NamesrvPersistence, ProxyIngress, SyncMode, Workload};
 use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
+use crate::values::StringMap;
 
 /// One line of a config file.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +31,7 @@ pub(crate) struct AclSync {
     pub(crate) resources: LocatedResources,
 }
 
-/// `cluster::resolve` stores this in the brokers' `Workload`.
+/// `cluster::resolve` stores this in the brokers' `Workload`, except for `gateway`.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Resolved {
@@ -52,4 +53,14 @@ pub struct Resolved {
     /// `networkPolicy.clients`, unless every source may connect.
     pub(crate) clients: Option<Fact<Vec<AllowedClient>>>,
     pub(crate) acl_sync: Option<AclSync>,
+    /// The Gateway of the proxies or of RocketMQ Dashboard, in their own `Workload`.
+    pub(crate) gateway: Option<Fact<Gateway>>,
+    pub(crate) autoscaling: Autoscaling,
+    /// The annotations of single load balancers, by Service name.
+    pub(crate) service_annotations: BTreeMap<String, StringMap>,
+    pub(crate) ip_family_policy: Option<String>,
+    pub(crate) log_level: Option<String>,
+    pub(crate) logs_json: bool,
+    /// The resources of the user's init containers and sidecars.
+    pub(crate) user_container_resources: Vec<LocatedResources>,
 }

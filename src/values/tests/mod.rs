@@ -52,12 +52,23 @@ fn the_field_table_matches_the_structs() {
         let serialized = serde_json::to_value(&values).expect("JSON");
         let mut expected = as_json(&tree);
         // The released structs cannot gain these fields, so `cluster::resolve` reads them from the tree.
-        expected.as_object_mut().expect("a section").remove("aclSync");
-        expected["acl"].as_object_mut().expect("a section").remove("sync");
+        expected.as_object_mut().expect("a section").retain(|key, _| !crate::values::is_shared_key(key));
+        for (section, key) in [
+            ("", "aclSync"),
+            ("/acl", "sync"),
+            ("/broker/coordinator", "resources"),
+            ("/console", "gateway"),
+            ("/external/loadBalancer", "services"),
+            ("/logs", "format"),
+            ("/logs", "level"),
+            ("/proxy", "autoscaling"),
+            ("/proxy", "gateway"),
+        ] {
+            expected.pointer_mut(section).and_then(|section| section.as_object_mut()).expect("a section").remove(key);
+        }
         for user in expected["acl"]["users"].as_array_mut().expect("a list") {
             user.as_object_mut().expect("a user").remove("monitor");
         }
-        expected["broker"]["coordinator"].as_object_mut().expect("a section").remove("resources");
         assert_eq!(serialized, expected);
     }
 }

@@ -88,8 +88,8 @@ fn unknown_keys_get_suggestions() {
              `namesrv.persistence` or `controller`",
         ),
         (
-            "podSecurity: {level: baseline}",
-            "RMQ010 1:15 unknown key `level` in `podSecurity` | use a supported key, such as `fixedIds`",
+            "podSecurity: {tight: baseline}",
+            "RMQ010 1:15 unknown key `tight` in `podSecurity` | use a supported key, such as `fixedIds`",
         ),
         (
             "metrics: {podMonitors: {}}",
@@ -97,7 +97,7 @@ fn unknown_keys_get_suggestions() {
         ),
         (
             "logs: {xyzzy: 1}",
-            "RMQ010 1:8 unknown key `xyzzy` in `logs` | use a supported key, such as `stdout` or `sizeLimit`",
+            "RMQ010 1:8 unknown key `xyzzy` in `logs` | use a supported key, such as `stdout`, `sizeLimit`, `level` or `format`",
         ),
         ("--set broker.replica=1", "RMQ010 1:8 unknown key `replica` in `broker` | did you mean `replicas`?"),
         ("nodes: [{name: a, addres: b}]", "RMQ010 1:19 unknown key `addres` in `nodes[0]` | did you mean `address`?"),

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-2deede
+  name: rocketmq-smoke-test-d76e5b
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -23,6 +23,9 @@ spec:
         app.kubernetes.io/component: smoke-test
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
     spec:
       restartPolicy: Never
       serviceAccountName: rocketmq

@@ -87,6 +87,7 @@ spec:
     port: 9876
     targetPort: 9876
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -116,6 +117,7 @@ spec:
     targetPort: 9876
     nodePort: 30001
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -145,6 +147,7 @@ spec:
     targetPort: 9876
     nodePort: 30002
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -174,6 +177,7 @@ spec:
     targetPort: 9876
     nodePort: 30003
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/namesrv-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -461,6 +465,7 @@ spec:
     port: 9878
     targetPort: 9878
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/local-volume.yaml.j2
 apiVersion: v1
@@ -801,7 +806,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -1008,6 +1013,37 @@ spec:
     port: 10912
     targetPort: 10912
     protocol: TCP
+    appProtocol: tcp
+  - name: broker-0
+    port: 30011
+    targetPort: 30011
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-0
+    port: 30009
+    targetPort: 30009
+    protocol: TCP
+    appProtocol: tcp
+  - name: broker-1
+    port: 30015
+    targetPort: 30015
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-1
+    port: 30013
+    targetPort: 30013
+    protocol: TCP
+    appProtocol: tcp
+  - name: broker-2
+    port: 30019
+    targetPort: 30019
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-2
+    port: 30017
+    targetPort: 30017
+    protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -1042,12 +1078,14 @@ spec:
     targetPort: 30011
     nodePort: 30011
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30009
     targetPort: 30009
     nodePort: 30009
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -1082,12 +1120,14 @@ spec:
     targetPort: 30015
     nodePort: 30015
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30013
     targetPort: 30013
     nodePort: 30013
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -1122,12 +1162,14 @@ spec:
     targetPort: 30019
     nodePort: 30019
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30017
     targetPort: 30017
     nodePort: 30017
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/local-volume.yaml.j2
 apiVersion: v1
@@ -1571,6 +1613,7 @@ spec:
     port: 8082
     targetPort: 8082
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1762,6 +1805,7 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1

@@ -87,6 +87,7 @@ spec:
     port: 9876
     targetPort: 9876
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/namesrv-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -374,6 +375,7 @@ spec:
     port: 9878
     targetPort: 9878
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/controller-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -602,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -812,10 +814,17 @@ spec:
     port: 10911
     targetPort: 10911
     protocol: TCP
+    appProtocol: tcp
   - name: replication
     port: 10912
     targetPort: 10912
     protocol: TCP
+    appProtocol: tcp
+  - name: vip
+    port: 10909
+    targetPort: 10909
+    protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -1197,12 +1206,14 @@ spec:
     targetPort: 8081
     nodePort: 30081
     protocol: TCP
+    appProtocol: tcp
   # The port numbers must match: the proxies advertise the port that they listen on.
   - name: remoting
     port: 30080
     targetPort: 30080
     nodePort: 30080
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/proxy-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1418,6 +1429,7 @@ spec:
     port: 8082
     targetPort: 8082
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1609,6 +1621,7 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1778,6 +1791,9 @@ spec:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
     spec:
       restartPolicy: Never
       serviceAccountName: rocketmq

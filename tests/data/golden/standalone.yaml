@@ -85,6 +85,7 @@ spec:
     port: 9876
     targetPort: 9876
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/namesrv-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -271,7 +272,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -381,6 +382,7 @@ spec:
     port: 10911
     targetPort: 10911
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -692,6 +694,7 @@ spec:
     port: 10911
     targetPort: 10911
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -922,6 +925,7 @@ spec:
     port: 8082
     targetPort: 8082
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1113,6 +1117,7 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1

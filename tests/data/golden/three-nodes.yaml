@@ -80,6 +80,7 @@ spec:
     port: 9876
     targetPort: 9876
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -109,6 +110,7 @@ spec:
     targetPort: 9876
     nodePort: 29870
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -138,6 +140,7 @@ spec:
     targetPort: 9876
     nodePort: 29871
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -167,6 +170,7 @@ spec:
     targetPort: 9876
     nodePort: 29872
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/namesrv-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -357,7 +361,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -497,6 +501,37 @@ spec:
     port: 40911
     targetPort: 40911
     protocol: TCP
+    appProtocol: tcp
+  - name: broker-0
+    port: 30011
+    targetPort: 30011
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-0
+    port: 30009
+    targetPort: 30009
+    protocol: TCP
+    appProtocol: tcp
+  - name: broker-1
+    port: 30015
+    targetPort: 30015
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-1
+    port: 30013
+    targetPort: 30013
+    protocol: TCP
+    appProtocol: tcp
+  - name: broker-2
+    port: 30019
+    targetPort: 30019
+    protocol: TCP
+    appProtocol: tcp
+  - name: vip-2
+    port: 30017
+    targetPort: 30017
+    protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -531,12 +566,14 @@ spec:
     targetPort: 30011
     nodePort: 30011
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30009
     targetPort: 30009
     nodePort: 30009
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -571,12 +608,14 @@ spec:
     targetPort: 30015
     nodePort: 30015
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30013
     targetPort: 30013
     nodePort: 30013
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/pod-service.yaml.j2
 apiVersion: v1
@@ -611,12 +650,14 @@ spec:
     targetPort: 30019
     nodePort: 30019
     protocol: TCP
+    appProtocol: tcp
   # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30017
     targetPort: 30017
     nodePort: 30017
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -864,6 +905,7 @@ spec:
     targetPort: 8080
     nodePort: 28080
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1065,6 +1107,7 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1426,6 +1469,9 @@ spec:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
     spec:
       restartPolicy: Never
       serviceAccountName: rocketmq

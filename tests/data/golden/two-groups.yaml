@@ -87,6 +87,7 @@ spec:
     port: 9876
     targetPort: 9876
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/namesrv-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -374,6 +375,7 @@ spec:
     port: 9878
     targetPort: 9878
     protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/controller-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -602,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "1f42f69f13be1b055e6768a70ffa5123d9c4cc70b8b4904349331caa86be2873"
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -812,10 +814,17 @@ spec:
     port: 10911
     targetPort: 10911
     protocol: TCP
+    appProtocol: tcp
   - name: replication
     port: 10912
     targetPort: 10912
     protocol: TCP
+    appProtocol: tcp
+  - name: vip
+    port: 10909
+    targetPort: 10909
+    protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -1310,10 +1319,17 @@ spec:
     port: 10911
     targetPort: 10911
     protocol: TCP
+    appProtocol: tcp
   - name: replication
     port: 10912
     targetPort: 10912
     protocol: TCP
+    appProtocol: tcp
+  - name: vip
+    port: 10909
+    targetPort: 10909
+    protocol: TCP
+    appProtocol: tcp
 ---
 # Source: rmq/templates/broker-statefulset.yaml.j2
 apiVersion: apps/v1
@@ -1627,6 +1643,7 @@ spec:
     port: 8082
     targetPort: 8082
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -1818,6 +1835,7 @@ spec:
     port: 5557
     targetPort: metrics
     protocol: TCP
+    appProtocol: http
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1

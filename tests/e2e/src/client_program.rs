@@ -27,13 +27,18 @@ fn build_directory(tools: &Tools) -> PathBuf {
     tools.project.join("target/e2e/go")
 }
 
+/// Returns the executable of one of the Go programs.
+pub fn go_program(tools: &Tools, program: &str) -> PathBuf {
+    build_directory(tools).join(program)
+}
+
 /// Lints and compiles the Go programs.
 pub fn build_go(tools: &Tools) -> Result<()> {
     let sources = tools.project.join("tests/e2e/go");
     let unformatted = capture_stdout(Command::new("gofmt").arg("-l").arg(&sources))?;
     ensure!(unformatted.is_empty(), "gofmt would change {}", String::from_utf8_lossy(&unformatted));
     for (program, template, files) in GO_PROGRAMS {
-        let output = format!("-o={}", build_directory(tools).join(program).display());
+        let output = format!("-o={}", go_program(tools, program).display());
         for subcommand in [&["vet"][..], &["build", &output]] {
             let mut go = Command::new("go");
             go.current_dir(tools.project.join("templates/clients").join(template));

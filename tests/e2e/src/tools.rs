@@ -28,6 +28,8 @@ pub struct Tools {
     pub types: PathBuf,
     /// The directory of `prometheus` and `promtool`, if a scenario needs them.
     pub prometheus: Option<PathBuf>,
+    /// The Traefik executable, if a scenario needs it.
+    pub traefik: Option<PathBuf>,
     /// Helm 3 and Helm 4, if a scenario needs them.
     pub helm: Option<HelmTools>,
     /// The JDK directory, which contains `bin/java`.
@@ -58,6 +60,7 @@ pub enum Tool {
     /// Java 8 for the servers on simulated nodes, as in the official image.
     Java8,
     Prometheus,
+    Traefik,
     /// Real nodes instead of simulated ones.
     RealNodes,
     /// An additional RocketMQ version.
@@ -73,6 +76,7 @@ impl fmt::Display for Tool {
             Self::GrpcMixture => out.write_str("grpc-mixture"),
             Self::Java8 => out.write_str("java-8"),
             Self::Prometheus => out.write_str("prometheus"),
+            Self::Traefik => out.write_str("traefik"),
             Self::RealNodes => out.write_str("real-nodes"),
             Self::RocketMq(version) => write!(out, "rocketmq {version}"),
         }

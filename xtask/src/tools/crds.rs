@@ -15,7 +15,7 @@ struct CrdSource {
     files: &'static [&'static str],
 }
 
-const CRD_SOURCES: [CrdSource; 2] = [
+const CRD_SOURCES: [CrdSource; 3] = [
     CrdSource {
         module: "github.com/prometheus-operator/prometheus-operator@v0.93.0",
         dir: "example/prometheus-operator-crd",
@@ -25,6 +25,19 @@ const CRD_SOURCES: [CrdSource; 2] = [
         module: "github.com/cert-manager/cert-manager@v1.21.3",
         dir: "deploy/crds",
         files: &["cert-manager.io_certificates.yaml"],
+    },
+    CrdSource {
+        module: "sigs.k8s.io/gateway-api@v1.5.1",
+        dir: "config/crd/standard",
+        files: &[
+            "gateway.networking.k8s.io_backendtlspolicies.yaml",
+            "gateway.networking.k8s.io_gatewayclasses.yaml",
+            "gateway.networking.k8s.io_gateways.yaml",
+            "gateway.networking.k8s.io_grpcroutes.yaml",
+            "gateway.networking.k8s.io_httproutes.yaml",
+            "gateway.networking.k8s.io_referencegrants.yaml",
+            "gateway.networking.k8s.io_tlsroutes.yaml",
+        ],
     },
 ];
 

@@ -6,6 +6,7 @@ use super::acl::reads_acl_file;
 use crate::analysis::discovery::Service;
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
+use crate::cluster::publication::{Publication, Route};
 use crate::cluster::{Cluster, Fact, Listener, Role};
 use crate::diagnostic::{Message, msg};
 use crate::k8s::load_balancer::{self, SOURCE_RANGES_ANNOTATION, is_internal_annotation, restricts_sources};
@@ -24,6 +25,8 @@ pub(crate) enum Entrance {
     HostPort,
     ExternalIp,
     Ingress,
+    /// A route of the Gateway API.
+    Route,
     Gateway,
 }
 
@@ -55,6 +58,7 @@ impl OpenPort {
             Entrance::HostPort => msg!("a host port"),
             Entrance::ExternalIp => msg!("an external IP address"),
             Entrance::Ingress => msg!("an Ingress"),
+            Entrance::Route => msg!("a Gateway"),
             Entrance::Gateway => msg!("a TCP gateway"),
         };
         match self.server {
@@ -75,21 +79,14 @@ impl OpenPort {
 }
 
 pub(crate) fn in_values(cluster: &Cluster) -> Vec<OpenPort> {
-    let settings = &cluster.external.load_balancer;
-    let mut ranges: Vec<&str> = settings.source_ranges.iter().map(String::as_str).collect();
-    if ranges.is_empty()
-        && let Some(list) = settings.annotations.get(SOURCE_RANGES_ANNOTATION)
-    {
-        ranges.extend(list.split(','));
-    }
-    let is_internal = settings.annotations.iter().any(|(key, value)| is_internal_annotation(key, value));
-    let balancer = load_balancer_entrance(&ranges, is_internal);
     let exposure = &cluster.external.exposure;
     let (to_name_servers, to_brokers) = match **exposure {
         Exposure::Inside => (None, None),
         Exposure::NodePort => (Some(Entrance::NodePort), Some(Entrance::NodePort)),
         Exposure::HostNetwork => (Some(Entrance::NodePort), Some(Entrance::HostNetwork)),
-        Exposure::LoadBalancer => (balancer, balancer),
+        Exposure::LoadBalancer => {
+            (widest_load_balancer(cluster, Role::NameServer), widest_load_balancer(cluster, Role::Broker))
+        }
     };
     let mut open = Vec::new();
     if let Some(entrance) = to_name_servers.filter(|_| !cluster.shares_name_servers()) {
@@ -105,15 +102,35 @@ pub(crate) fn in_values(cluster: &Cluster) -> Vec<OpenPort> {
         let entrance = match *proxies.service {
             ServiceType::ClusterIp => proxies.entrance.as_ref().map(|_| Entrance::Gateway),
             ServiceType::NodePort => Some(Entrance::NodePort),
-            ServiceType::LoadBalancer => balancer,
+            ServiceType::LoadBalancer => widest_load_balancer(cluster, Role::Proxy),
         };
         let field = proxies.service.with(());
         open.extend(entrance.map(|entrance| OpenPort { entrance, server: OpenServer::Proxy, field }));
-        if let Some(ingress) = &cluster.resolved().proxy_ingress {
-            open.push(OpenPort { entrance: Entrance::Ingress, server: OpenServer::Proxy, field: ingress.with(()) });
+        for Publication { host, route, .. } in cluster.proxy_publications() {
+            let entrance = if matches!(route, Route::Ingress { .. }) { Entrance::Ingress } else { Entrance::Route };
+            open.push(OpenPort { entrance, server: OpenServer::Proxy, field: host.with(()) });
         }
     }
     open
+}
+
+/// Returns the entrance of the component's load balancer that the most clients can reach.
+fn widest_load_balancer(cluster: &Cluster, role: Role) -> Option<Entrance> {
+    let mut widest = None;
+    for service in cluster.load_balancers(role) {
+        let annotations = cluster.load_balancer_annotations(&service);
+        let mut ranges: Vec<&str> = cluster.external.load_balancer.source_ranges.iter().map(String::as_str).collect();
+        if ranges.is_empty()
+            && let Some(list) = annotations.get(SOURCE_RANGES_ANNOTATION)
+        {
+            ranges.extend(list.split(','));
+        }
+        let is_internal = annotations.iter().any(|(key, value)| is_internal_annotation(key, value));
+        if widest != Some(Entrance::PublicLoadBalancer) {
+            widest = load_balancer_entrance(&ranges, is_internal).or(widest);
+        }
+    }
+    widest
 }
 
 /// Lists each way in which a server is exposed once, even if each of its Pods has a Service.
@@ -126,7 +143,7 @@ pub(crate) fn in_manifests(context: &LintContext<'_>) -> Vec<OpenPort> {
         for service in context.inventory.services_of(server.workload) {
             if server.role == Role::Proxy {
                 let backend = backends.get(&(service.identity.namespace.clone(), service.identity.name.clone()));
-                found.extend(backend.map(|field| (Entrance::Ingress, field.clone())));
+                found.extend(backend.cloned());
             }
             if let Some(field) = service.external_exposure()
                 && let Some(entrance) = service_entrance(context, service)
@@ -144,8 +161,8 @@ pub(crate) fn in_manifests(context: &LintContext<'_>) -> Vec<OpenPort> {
     open
 }
 
-/// Returns the Services to which an Ingress routes anything but metrics, by namespace and name.
-fn ingress_backends(context: &LintContext<'_>) -> BTreeMap<(Option<String>, String), Fact<()>> {
+/// Returns the Services to which an Ingress or a Gateway routes anything but metrics, by namespace and name.
+fn ingress_backends(context: &LintContext<'_>) -> BTreeMap<(Option<String>, String), (Entrance, Fact<()>)> {
     let mut services = BTreeMap::new();
     for object in context.objects() {
         let Some(spec) = object.node.get("spec").filter(|_| object.identity.is_kind("networking.k8s.io", "Ingress"))
@@ -160,8 +177,14 @@ fn ingress_backends(context: &LintContext<'_>) -> BTreeMap<(Option<String>, Stri
                 && service.get("port").and_then(|port| port.get("name")?.as_str()) != Some("metrics")
             {
                 let field = Fact { value: (), field: "backend".to_owned(), location: node.location, section: None };
-                services.insert((object.identity.namespace.clone(), name.to_owned()), field);
+                services.insert((object.identity.namespace.clone(), name.to_owned()), (Entrance::Ingress, field));
             }
+        }
+    }
+    for route in context.inventory.ingresses.iter().filter(|route| route.identity.kind == "GRPCRoute") {
+        for backend in &route.services {
+            services
+                .insert((route.identity.namespace.clone(), backend.value.clone()), (Entrance::Route, backend.with(())));
         }
     }
     services

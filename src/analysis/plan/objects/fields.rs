@@ -6,7 +6,7 @@ use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use crate::analysis::plan::{Severity, config, security};
+use crate::analysis::plan::{Severity, autoscaling, config, security};
 use crate::diagnostic::msg;
 
 /// Records the verdicts on one changed field of an object. A changed file in a ConfigMap can have several verdicts.
@@ -47,10 +47,11 @@ fn assess_field(
         _ if lifecycle::is_monitoring(&pair.new) => monitoring_change_verdict(),
         _ if pair.old.workload().is_some() => unknown(msg!("the new Pods are not recognised as RocketMQ servers")),
         ("Service", ["spec", rest @ ..]) => service::assess_changed(pair, rest, change, transition),
-        ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => {
+        ("ConfigMap" | "Deployment" | "Ingress" | "HTTPRoute" | "Job", _) if pair.new.is_auxiliary() => {
             super::assess_auxiliary_change()
         }
-        ("Ingress", ["spec", ..]) if pair.new.component_label() == Some("proxy") => lifecycle::proxy_ingress_verdict(),
+        (_, ["spec", ..]) if lifecycle::is_proxy_route(&pair.new) => lifecycle::proxy_ingress_verdict(),
+        (_, ["spec", ..]) if autoscaling::is_proxy_autoscaler(&pair.new) => autoscaling::assess_added_or_changed(),
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
         ("NetworkPolicy", ["spec", ..]) => {

@@ -9,7 +9,7 @@ use crate::analysis::plan::related::selected_workloads;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
-use crate::analysis::plan::{Effect, Severity, acl_sync, side, topics};
+use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, side, topics};
 use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
 
@@ -21,6 +21,14 @@ pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
         || (is_unreferenced_config_map && !resource.value.at("metadata.labels").field("grafana_dashboard").is_null())
 }
 
+fn is_route(object: &ObjectVersion<'_>) -> bool {
+    matches!(object.kind(), "Ingress" | "HTTPRoute" | "GRPCRoute")
+}
+
+pub(super) fn is_proxy_route(object: &ObjectVersion<'_>) -> bool {
+    is_route(object) && object.component_label() == Some("proxy")
+}
+
 /// Assesses an object that only the new manifests contain.
 pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>) -> Verdict {
     // If the old Pods already refer to this object, it existed outside the manifests, and its contents may change.
@@ -30,7 +38,8 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
         _ if acl_sync::is_sync_object(new) => Verdict::Covered,
         _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
-        "Ingress" if new.is_auxiliary() || new.component_label() == Some("proxy") => service::newly_exposed_verdict(),
+        _ if is_proxy_route(new) || (is_route(new) && new.is_auxiliary()) => service::newly_exposed_verdict(),
+        _ if autoscaling::is_proxy_autoscaler(new) => autoscaling::assess_added_or_changed(),
         _ if new.is_auxiliary() => Verdict::Harmless("this component handles no messages"),
         "Job" if new.component_label() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
@@ -108,8 +117,10 @@ pub(super) fn assess_removed(
     // `None` means that the removal has no effect of its own, so the object is only listed as orphaned.
     let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
         None
-    } else if old.kind() == "Ingress" && old.component_label() == Some("proxy") {
+    } else if is_proxy_route(old) {
         Some(proxy_ingress_verdict())
+    } else if autoscaling::is_proxy_autoscaler(old) {
+        Some(autoscaling::assess_removed())
     } else if acl_sync::is_sync_object(old) {
         Some(acl_sync::assess_removed())
     } else if old.workload().is_some() {

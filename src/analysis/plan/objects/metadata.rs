@@ -44,10 +44,11 @@ const DEPLOY_TOOL_PREFIXES: [&str; 6] = [
 ];
 
 /// Kinds whose labels and annotations Kubernetes does not act on.
-const INERT_METADATA_KINDS: [&str; 10] = [
+const INERT_METADATA_KINDS: [&str; 11] = [
     "ConfigMap",
     "DaemonSet",
     "Deployment",
+    "HorizontalPodAutoscaler",
     "Job",
     "NetworkPolicy",
     "PodDisruptionBudget",

@@ -24,6 +24,8 @@ pub(super) fn assess_changed(
     match path {
         ["type"] if !old.is_external() && new.is_external() => newly_exposed_verdict(),
         ["selector" | "ports" | "type", ..] if is_reported => Verdict::Covered,
+        ["ports", _, "appProtocol"] if pair.is_rendered_by_rmq() => assess_app_protocol(pair, change),
+        ["ipFamilyPolicy"] => assess_ip_family_policy(change, new),
         ["ports", _, "protocol" | "appProtocol"] => NOT_ASSESSED,
         ["ports" | "type", ..] if pair.new.is_auxiliary() => super::assess_auxiliary_change(),
         ["ports", ..] if old.is_headless && new.is_headless => {
@@ -60,6 +62,33 @@ pub(super) fn assess_changed(
             harmless_if(change.old == "Local", "every node forwards connections")
         }
         _ => NOT_ASSESSED,
+    }
+}
+
+fn assess_app_protocol(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
+    let is_grpc = change.path().contains(&"grpc") || change.path().contains(&"8081");
+    match if change.is_removal() { change.old } else { change.new }.as_str() {
+        Some("tcp") if change.is_addition() || change.is_removal() => {
+            Verdict::Harmless("every RocketMQ port accepts opaque TCP")
+        }
+        Some("http") if pair.new.is_auxiliary() => Verdict::Harmless("the port serves HTTP"),
+        Some("tcp" | "https" | "kubernetes.io/h2c") if is_grpc => {
+            harmful(Severity::Small, msg!("Gateways and service meshes change how they connect to the gRPC port"))
+        }
+        _ => NOT_ASSESSED,
+    }
+}
+
+fn assess_ip_family_policy(change: &Change<'_>, service: &Service) -> Verdict {
+    if service.is_external() {
+        return unknown(msg!(
+            "some load balancers are recreated, or change their address, when the IP families change"
+        ));
+    }
+    match change.new.as_str() {
+        Some("PreferDualStack") => Verdict::Harmless("the Service keeps its addresses"),
+        Some("RequireDualStack") => unknown(msg!("Kubernetes rejects this unless the cluster is dual stack")),
+        _ => harmful(Severity::Small, msg!("Clients can no longer use the second IP family of these Services")),
     }
 }
 

@@ -217,6 +217,7 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
     let is_rendered = context.pair.is_rendered_by_rmq();
     match name {
         "TZ" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
+        "RMQ_LOG_FORMAT" if is_rendered => Verdict::Harmless("it only configures logging"),
         "ROCKSDB_SHAREDLIB_DIR" if is_rendered => harmless_if(
             new_value.as_deref().is_none_or(|directory| directory == "/tmp"),
             "RocksDB extracts its library into the same volume",

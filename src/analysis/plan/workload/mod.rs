@@ -18,7 +18,7 @@ use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use super::{Effect, Severity, config, rejection, retention};
+use super::{Effect, Severity, autoscaling, config, rejection, retention};
 use crate::analysis::discovery::Workload;
 use crate::diagnostic::msg;
 pub(super) use jvm::is_tls_switched;
@@ -198,7 +198,8 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
             unknown(msg!("an operator manages these Pods"))
         }
-        ["spec", "replicas"] => scaling::assess_replica_change(context),
+        ["spec", "replicas"] => autoscaling::assess_removed_replicas(context, change)
+            .unwrap_or_else(|| scaling::assess_replica_change(context)),
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
             Verdict::Harmless("it does not affect the Pods")
         }

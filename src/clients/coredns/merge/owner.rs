@@ -8,7 +8,7 @@ use crate::yaml::Node;
 const GITOPS_HELP: &str = "commit the printed ConfigMap to its source repository";
 
 /// Tools that manage the ConfigMap, as (label or annotation key, value prefix, tool name, help text).
-const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
+const MANAGING_TOOLS: [(&str, &str, &str, &str); 8] = [
     (
         "eks.amazonaws.com/component",
         "coredns",
@@ -33,6 +33,12 @@ const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
         "",
         "the OpenShift DNS Operator",
         "use `external.advertise: address`, which needs no DNS entries",
+    ),
+    (
+        "k0s.k0sproject.io/stack",
+        "",
+        "k0s",
+        "use `external.advertise: address`, or start k0s with `--disable-components=coredns` and deploy CoreDNS yourself",
     ),
     ("argocd.argoproj.io/tracking-id", "", "Argo CD", GITOPS_HELP),
     ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GITOPS_HELP),

@@ -43,6 +43,14 @@ pub(crate) const NAMESPACE_OR_ALL: Format = Format {
     check: |text| require(text == "*" || is_dns_label(text)),
 };
 
+/// The name of a namespace.
+pub(crate) const NAMESPACE: Format = Format {
+    expected: "a namespace name",
+    help: "use at most 63 lower-case letters, digits and `-`",
+    pattern: Some("^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"),
+    check: |text| require(is_dns_label(text)),
+};
+
 /// The name of an existing Secret.
 pub const SECRET_NAME: Format = Format {
     expected: "a valid Secret name",
@@ -60,6 +68,9 @@ pub const LABEL_KEY: Format = Format {
 
 /// The key of a user-defined label that `rmq` adds to objects.
 pub const USER_LABEL_KEY: Format = Format { check: check_user_label_key, ..LABEL_KEY };
+
+/// The key of a label for every object and Pod.
+pub(crate) const COMMON_LABEL_KEY: Format = Format { check: check_common_label_key, ..LABEL_KEY };
 
 /// The key of an annotation.
 pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
@@ -170,6 +181,21 @@ fn check_user_label_key(text: &str) -> Result<(), FormatError> {
             "remove the label: `rmq` reserves the prefixes `app.kubernetes.io/` and `rmq.dev/` for its own labels and \
              selectors",
         ));
+    }
+    require(is_qualified_name(text))
+}
+
+fn check_common_label_key(text: &str) -> Result<(), FormatError> {
+    let is_ours = matches!(
+        text.strip_prefix("app.kubernetes.io/"),
+        Some("name" | "instance" | "component" | "managed-by" | "version")
+    );
+    let prefixes = ["rmq.dev/", "statefulset.kubernetes.io/", "apps.kubernetes.io/", "batch.kubernetes.io/"];
+    if is_ours
+        || prefixes.iter().any(|prefix| text.starts_with(prefix))
+        || ["pod-template-hash", "controller-revision-hash", "controller-uid", "job-name"].contains(&text)
+    {
+        return Err(FormatError::Because("remove the label: `rmq` or Kubernetes sets it"));
     }
     require(is_qualified_name(text))
 }

@@ -43,7 +43,12 @@ pub const TOPIC: Format = Format {
     expected: "a valid topic name",
     help: "use at most 127 letters, digits, `-` and `_`, such as `orders`; system topic names are reserved",
     pattern: Some("^[A-Za-z0-9_-]{1,127}$"),
-    check: |text| require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !is_system_topic(text)),
+    check: |text| match text {
+        "RMQ_SYS_TRACE_TOPIC" => Err(FormatError::Because(
+            "remove the topic, and set `broker.config.traceTopicEnable: true`: the brokers then create it",
+        )),
+        _ => require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !is_system_topic(text)),
+    },
 };
 
 /// The name of a consumer group.

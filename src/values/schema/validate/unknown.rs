@@ -1,6 +1,7 @@
 //! Reports unknown keys and suggests the intended ones.
 
 use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
+use crate::values::is_shared_key;
 use crate::values::schema::display::{clip, format_alternatives};
 use crate::values::schema::path::join;
 use crate::values::schema::{Field, Fields, Kind, find, iter_fields};
@@ -30,7 +31,7 @@ pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option
             && nearest(&entry.key, iter_fields(root_fields).map(|field| field.name)).is_none()
     };
     let unrelated: Vec<&Entry> = entries.iter().filter(is_unrelated).collect();
-    let is_majority = unrelated.len() * 2 > entries.iter().count();
+    let is_majority = unrelated.len() * 2 > entries.iter().filter(|entry| !is_shared_key(&entry.key)).count();
     if unrelated.len() < MIN_UNRELATED_KEYS || !is_majority {
         return None;
     }

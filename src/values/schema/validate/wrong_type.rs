@@ -43,6 +43,9 @@ fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Messag
             }
             _ => general_help(kind).into(),
         },
+        (Value::Mapping(_), _) if target.path.starts_with("external.loadBalancer.annotations") => {
+            "for one Service, use `external.loadBalancer.services.SERVICE.annotations`".into()
+        }
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => {
             "use a single string".into()
         }

@@ -4,12 +4,17 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
-const KINDS: [(&str, &str, bool); 24] = [
+const KINDS: [(&str, &str, bool); 29] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
     ("Deployment", "deployments", true),
     ("EndpointSlice", "endpointslices", true),
     ("Event", "events", true),
+    ("GRPCRoute", "grpcroutes", true),
+    ("Gateway", "gateways", true),
+    ("GatewayClass", "gatewayclasses", false),
+    ("HTTPRoute", "httproutes", true),
+    ("HorizontalPodAutoscaler", "horizontalpodautoscalers", true),
     ("Ingress", "ingresses", true),
     ("Job", "jobs", true),
     ("Lease", "leases", true),

@@ -184,6 +184,8 @@ pub const ALL: &[&Scenario] = &[
     &replicated::SCENARIO,
     &deployments::quota::SCENARIO,
     &deployments::gateway::SCENARIO,
+    &deployments::platform::SCENARIO,
+    &deployments::platform::VERSION_4,
     &deployments::volumes::SCENARIO,
     &deployments::shared::SCENARIO,
     &deployments::version_4::REPLICATED,

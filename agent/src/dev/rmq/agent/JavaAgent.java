@@ -25,6 +25,7 @@ public final class JavaAgent {
 
     /** Called by the JVM before the server's main method. */
     public static void premain(String options) throws InterruptedException {
+        JsonLines.install();
         List<String> words = Arrays.asList(String.valueOf(options).split(","));
         Pod pod = new Pod("rmq-agent: ");
         try {

@@ -14,6 +14,7 @@ public final class Main {
     /** Runs the command that the first argument names. */
     public static void main(String[] args)
             throws IOException, GeneralSecurityException, InterruptedException {
+        JsonLines.install();
         if (args.length == 0) {
             System.err.println(
                     "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync"

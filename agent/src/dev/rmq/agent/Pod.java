@@ -36,8 +36,8 @@ final class Pod {
 
     void log(String line) {
         // Server responses can contain line breaks; one decision stays one line.
-        System.out.println(
-                TIME.format(LocalTime.now()) + logPrefix + line.replaceAll("\\p{Cntrl}", " "));
+        String time = JsonLines.IS_ENABLED ? "" : TIME.format(LocalTime.now());
+        System.out.println(time + logPrefix + line.replaceAll("\\p{Cntrl}", " "));
     }
 
     /** Returns the config that the broker started with. The ConfigMap may be newer. */

@@ -4,8 +4,9 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics};
-use crate::values::{Exposure, ServiceType, TrafficPolicy};
+use crate::cluster::publication::{Publication, Route};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::values::{AllowedClient, Exposure, ServiceType, StringMap, TrafficPolicy};
 
 pub(crate) const CODE: Code = Code { number: 713, name: "client-list-ineffective" };
 
@@ -18,6 +19,9 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(clients) = cluster.allowed_clients() else { return };
+    for publication in cluster.proxy_publications() {
+        diagnostics.extend(check_publication(cluster, clients, &publication).into_iter().collect());
+    }
     let external = &cluster.external;
     let balancer_uses_nat = external.load_balancer.traffic_policy == TrafficPolicy::Cluster;
     let direct_uses_nat = match *external.exposure {
@@ -44,10 +48,52 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         diagnostics.push(clients.warning(CODE, message).help("add a `cidr` entry, or stop exposing these servers"));
     } else if direct_uses_nat || proxy_uses_nat {
         let message = "the client list cannot restrict the exposed ports: their traffic comes from node addresses";
+        let help = if external.exposure.uses_node_addresses() || proxy_service == ServiceType::NodePort {
+            "replace the node ports with load balancers whose `trafficPolicy` is `Local`, or add a firewall"
+        } else {
+            "use load balancers with `external.loadBalancer.trafficPolicy: Local`, or add a firewall"
+        };
         diagnostics.push(
             clients.warning(CODE, message)
                 .note("the list must include the nodes' addresses, and then admits any client that connects through a node")
-                .help("use load balancers with `external.loadBalancer.trafficPolicy: Local`, or add a firewall"),
+                .help(help),
         );
     }
+}
+
+/// The values do not say where a controller's Pods run, so an entry counts if it selects all Pods, or names them.
+fn check_publication(
+    cluster: &Cluster,
+    clients: &[AllowedClient],
+    publication: &Publication<'_>,
+) -> Option<Diagnostic> {
+    let (names, namespace) = match publication.route {
+        Route::Ingress { class_name, .. } => (vec!["ingress", class_name], None),
+        Route::Gateway(gateway) => {
+            let namespace = if gateway.namespace.is_empty() { &cluster.release.namespace } else { &gateway.namespace };
+            (vec!["gateway", "ingress", "traefik"], Some(namespace.as_str()))
+        }
+    };
+    let is_named = |text: &String| names.iter().any(|name| !name.is_empty() && text.contains(name));
+    let has_name = |labels: &StringMap| labels.iter().any(|(key, value)| is_named(key) || is_named(value));
+    let admits = |client: &AllowedClient| {
+        let is_own_namespace = client.namespace.is_empty() && client.namespace_labels.is_empty();
+        let selected = if is_own_namespace { &cluster.release.namespace } else { &client.namespace };
+        if !client.cidr.is_empty() {
+            client.cidr == "0.0.0.0/0" && client.except.is_empty()
+        } else if client.pod_labels.is_empty() {
+            // A Gateway's namespace is known, unless its implementation runs the Pods in a namespace of its own.
+            let is_controllers = is_named(selected) && (namespace.is_none() || selected.ends_with("-system"));
+            selected == "*" || namespace == Some(selected) || is_controllers || has_name(&client.namespace_labels)
+        } else {
+            has_name(&client.pod_labels) && (!is_own_namespace || namespace == Some(selected))
+        }
+    };
+    if clients.iter().any(admits) {
+        return None;
+    }
+    let message = msg!("the client list blocks the Ingress controller or Gateway of {}", publication.host.value);
+    let entry = format!("{{namespace: {}, proxiesOnly: true}}", namespace.unwrap_or("ingress-nginx"));
+    let help = msg!("add the namespace of its Pods to `networkPolicy.clients`, such as `{}`", entry);
+    Some(publication.host.warning(CODE, message).help(help))
 }

@@ -11,7 +11,7 @@ use crate::analysis::lint::shared::config_keys::redacted_key;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Message, msg};
 use crate::values::Mode;
-use crate::values::derived_keys::{CONFIG_SECTIONS, DERIVED_KEYS, MODE_SPECIFIC_KEYS, source_field};
+use crate::values::derived_keys::{CONFIG_SECTIONS, DERIVED_KEYS, MODE_SPECIFIC_KEYS, OTLP_HELP, source_field};
 
 pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
@@ -33,7 +33,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             let Some(field) = source_field(file, &entry.key) else { continue };
             let key = redacted_key(&entry.key, &entry.value);
             let message = msg!("`{}` cannot be set directly: `rmq` derives it from other values", key);
-            diagnostics.push(entry.key.error(CODE, message).help(msg!("remove it: `rmq` derives it from `{}`", field)));
+            let help = match entry.key.as_str() {
+                "metricsExporterType" => OTLP_HELP.into(),
+                _ => msg!("remove it: `rmq` derives it from `{}`", field),
+            };
+            diagnostics.push(entry.key.error(CODE, message).help(help));
         }
     }
 }

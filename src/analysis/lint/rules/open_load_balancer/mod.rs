@@ -25,7 +25,7 @@ fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 }
 
 fn finding(port: &OpenPort, ranges_field: &str) -> Option<Diagnostic> {
-    if port.entrance == Entrance::Ingress {
+    if matches!(port.entrance, Entrance::Ingress | Entrance::Route) {
         return Some(port.field.warning(CODE, port.message()).help(msg!("enable ACL on the proxies")));
     }
     if port.entrance != Entrance::PublicLoadBalancer {

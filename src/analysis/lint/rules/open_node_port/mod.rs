@@ -23,7 +23,7 @@ fn check_manifests(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 }
 
 fn finding(port: &OpenPort) -> Option<Diagnostic> {
-    if matches!(port.entrance, Entrance::PublicLoadBalancer | Entrance::Ingress) {
+    if matches!(port.entrance, Entrance::PublicLoadBalancer | Entrance::Ingress | Entrance::Route) {
         return None;
     }
     let help = if port.server == OpenServer::NameServer {

@@ -1,4 +1,4 @@
-//! An Ingress that may spread the calls of one gRPC client over several proxies.
+//! An Ingress or Gateway that may spread the calls of one gRPC client over several proxies.
 //!
 //! Sources:
 //! - RocketMQ 5.5.0, `proxy/.../GrpcClientSettingsManager.java`: only one proxy has a client's settings.
@@ -17,6 +17,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    check_gateway(cluster, diagnostics);
     let Some(ingress) = &cluster.resolved().proxy_ingress else { return };
     if !["nginx", "ingress-nginx"].contains(&ingress.class_name.as_str()) {
         diagnostics.push(
@@ -24,6 +25,28 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .warning(CODE, "`rmq` configures gRPC only for ingress-nginx, and this Ingress may have another controller")
                 .note("the controller must use HTTP/2, and send all calls with the same `x-mq-client-id` to one proxy")
                 .help("set `proxy.ingress.className: nginx`, configure your controller, or use a TCP gateway with `proxy.address`"),
+        );
+    }
+}
+
+fn check_gateway(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let (Some(gateway), Some(proxies)) = (cluster.proxy_gateway(), &cluster.proxies) else { return };
+    if !gateway.create_route {
+        return;
+    }
+    if cluster.resolved().autoscaling.max_replicas.unwrap_or(*proxies.replicas) > 1 {
+        diagnostics.push(
+            gateway
+                .warning(CODE, "gRPC consumers fail if the Gateway spreads their calls over several proxies")
+                .note("a GRPCRoute cannot send all calls with the same `x-mq-client-id` to one proxy")
+                .help("configure that affinity in your Gateway, as in docs/platform.md"),
+        );
+    }
+    if cluster.requires_tls() {
+        diagnostics.push(
+            gateway
+                .warning(CODE, "the proxies require TLS, so the Gateway must connect with TLS and trust their CA")
+                .help("add a BackendTLSPolicy, as in docs/platform.md"),
         );
     }
 }

@@ -1,11 +1,12 @@
 //! A valid setting that cannot work, because a volume, a class or another setting is missing.
 //!
-//! The key tables say which keys name a path or a class, and which belong to a plug-in.
+//! The key tables say which keys name a path or a class, which belong to a plug-in, and what a switch needs.
 //!
 //! Sources:
 //! - RocketMQ 5.5.0, `tieredstore/.../MessageStoreConfig.java`: the default backend is `MemoryFileSegment`.
 //! - apache/rocketmq-mqtt, README, "Meta Persistence".
 
+mod switches;
 mod volumes;
 
 use super::{ModelCheck, Rule};
@@ -51,8 +52,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         }
     }
     let tiered = plug_in.filter(|entry| entry.value.contains(TIERED_PLUG_IN));
-    let findings = [tiered.and_then(|entry| check_tiered_backend(cluster, entry)), check_kv_config(cluster)];
+    let findings = [
+        tiered.and_then(|entry| check_tiered_backend(cluster, entry)),
+        check_kv_config(cluster),
+        volumes::check_static(cluster),
+    ];
     diagnostics.extend(findings.into_iter().flatten().collect());
+    switches::check(cluster, diagnostics);
 }
 
 const TIERED_PLUG_IN: &str = "org.apache.rocketmq.tieredstore.TieredMessageStore";

@@ -1,6 +1,7 @@
-//! Finds the volume behind a path in a server's container.
+//! Finds the volume behind a path in a server's container, and static volumes that the wrong PVC can bind.
 
 use crate::cluster::{Cluster, naming};
+use crate::diagnostic::{Diagnostic, msg};
 use crate::rocketmq::keys::ConfigFile;
 use crate::yaml::{Node, Value};
 
@@ -10,6 +11,21 @@ pub(super) enum Storage {
     ReadOnly,
     Temporary,
     Persistent,
+}
+
+/// Reports other PVCs that have the class of the brokers' static volumes, because they have no selector.
+pub(super) fn check_static(cluster: &Cluster) -> Option<Diagnostic> {
+    let mut claims = cluster.resolved().provisioned.iter();
+    let (_, brokers_class) = claims.next().filter(|(size, _)| size.field.starts_with("broker."))?;
+    let has_selector = !cluster.brokers.persistence.selector.is_empty();
+    let (size, _) = claims.find(|(_, class)| {
+        let is_inherited = class.field == brokers_class.field;
+        class.value == brokers_class.value && (has_selector || (is_inherited && class.value == "-"))
+    })?;
+    let section = size.field.trim_end_matches(".size");
+    let message = msg!("the PVCs of `{}` can bind the static volumes that are meant for brokers", section);
+    let help = msg!("set `{}.storageClass` to another class, or reserve each volume with a `claimRef`", section);
+    Some(brokers_class.warning(super::CODE, message).note("a broker without a volume stays Pending").help(help))
 }
 
 /// Returns the worst storage that any reader of `file` has at `path`. Other rules check the store's own volume type.

@@ -1,3 +1,5 @@
 broker:
   config:
     popConsumerKVServiceEnable: true  # RMQ406
+    popConsumerKVServiceInit: true
+  resources: {limits: {memory: 4Gi}}

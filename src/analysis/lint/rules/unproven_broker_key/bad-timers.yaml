@@ -1,3 +1,4 @@
 broker:
   config:
     timerRocksDBEnable: true  # RMQ406
+  resources: {limits: {memory: 6Gi}}

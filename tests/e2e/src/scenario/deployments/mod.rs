@@ -1,9 +1,11 @@
 //! Deployments that differ from the examples. Most take their values from the manual.
 
 pub mod gateway;
+pub mod platform;
 pub mod quota;
 pub mod restored;
 pub mod shared;
+mod traefik;
 pub mod version_4;
 pub mod volumes;
 
