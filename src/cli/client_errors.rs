@@ -15,11 +15,13 @@ pub(crate) fn section(log: &str, language: Language) -> Option<String> {
     log.rsplit("Caused by").find_map(|error| best_section(error, language))
 }
 
-/// The longest matching text wins, because one response code can have several causes.
+/// The longest matching text wins, because one response code can have several causes. The name of an exception class
+/// says less than any other text.
 fn best_section(error: &str, language: Language) -> Option<String> {
     let error = normalize(error);
     let longest_match = |section: &str| {
-        error_texts(section).map(normalize).filter(|text| error.contains(text)).map(|text| text.len()).max()
+        let matches = error_texts(section).map(normalize).filter(|text| error.contains(text));
+        matches.map(|text| (!text.ends_with("exception "), text.len())).max()
     };
     let matches = sections(language).filter_map(|section| Some((longest_match(section)?, section)));
     let (_, section) = matches.max_by_key(|(length, _)| *length)?;

@@ -75,6 +75,7 @@ mod rolling_restart;
 mod services;
 mod shell;
 mod standalone;
+mod startup_failures;
 mod status;
 mod store_emptied;
 mod survives;
@@ -204,6 +205,7 @@ pub const ALL: &[&Scenario] = &[
     &chaos::UPGRADED,
     &chaos::SOAK,
     &disk_full::SCENARIO,
+    &startup_failures::SCENARIO,
     &native_libraries::SCENARIO,
     &upgrade::SCENARIO,
     &upgrade::WITH_COORDINATOR,
