@@ -6,6 +6,7 @@
 
 mod chart;
 mod index;
+mod ports;
 mod reference;
 mod rules;
 
@@ -92,6 +93,8 @@ fn generate(root: &Path) -> Result<GeneratedFiles> {
     }
     for language in [Language::English, Language::Chinese] {
         files.insert(language.pick("docs/map.svg", "docs/zh/map.svg").to_owned(), cluster_diagram(root, language)?);
+        let addresses = language.pick("docs/addresses.md", "docs/zh/addresses.md");
+        files.insert(addresses.to_owned(), ports::update_page(&fs::read_to_string(root.join(addresses))?, language)?);
         let values = language.pick("docs/values.md", "docs/zh/values.md");
         files.insert(values.to_owned(), format!("{}\n", reference::render_values_reference(language).trim_end()));
     }
