@@ -8,6 +8,7 @@
     reason = "these are tests, and they read files"
 )]
 
+mod advice;
 mod call;
 mod contract;
 mod examples;

@@ -12,6 +12,7 @@ use crate::analysis::lint::shared::harmful_setting::version_may_be_at_least;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::rocketmq::{Version, jvm};
+use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
 
@@ -92,7 +93,11 @@ fn check_version(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                      missing after a failover",
             )
             .note("on 4.9.7, ACL 1.0 also lets every user read all passwords")
-            .help("set `version: 5.5.0`, or restrict access with `networkPolicy.clients` instead"),
+            .help(if *cluster.mode == Mode::Dledger {
+                "move to a cluster in `controller` mode (docs/guides/move.md), or restrict access with `networkPolicy.clients`"
+            } else {
+                "set `version: 5.5.0`, or restrict access with `networkPolicy.clients` instead"
+            }),
         );
     }
 }
