@@ -48,7 +48,10 @@ fn problem<'a>(finding: &Diagnostic, before: &RenderResult, after: &'a RenderRes
     let had_other_errors = before.diagnostics.iter().any(|earlier| is_error(earlier) && !is_same(finding, earlier));
     // Advice can also name a field for which only the user knows the value.
     let help = finding.help.as_ref().map(ToString::to_string).unwrap_or_default();
-    let is_announced = |error: &Diagnostic| error.path.as_ref().is_some_and(|path| help.contains(&format!("`{path}`")));
+    let is_announced = |error: &Diagnostic| {
+        let required = error.message.to_string().split('`').nth(1).map(str::to_owned);
+        error.path.iter().chain(&required).any(|path| help.contains(&format!("`{path}`")))
+    };
     let is_caused = |other: &Diagnostic| is_error(other) && !had_other_errors && !is_announced(other);
     after.diagnostics.iter().find(|other| is_same(finding, other) || is_caused(other))
 }

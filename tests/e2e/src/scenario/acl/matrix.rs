@@ -27,7 +27,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const EACH_VERSION: Scenario = Scenario {
     name: "acl-versions",
-    description: "`acl-matrix` on 5.3.3 to 5.5.1, compared with stock 5.5.1",
+    description: "`acl-matrix` on 5.3.3 to 5.5.1, compared with a stock 5.5.1 broker",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::RocketMq("5.3.3"), Tool::RocketMq("5.4.0")],
     run: check_each_version,
@@ -115,17 +115,15 @@ fn check_while_forwarding(harness: &mut Harness, measured: &mut Measurements) ->
 }
 
 fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let [broker, proxy] =
-        ["broker", "proxy"].map(|part| format!("{part}.config.authorizationProvider={STOCK_PROVIDER}"));
-    let reference = collect(harness, &format!("version=5.5.1,{broker},{proxy}"), measured)?;
+    // Values can replace the provider only on the brokers, so the proxy of the reference has `rmq`'s.
+    let settings = format!("version=5.5.1,broker.config.authorizationProvider={STOCK_PROVIDER}");
+    let reference = collect(harness, &settings, measured)?;
     ensure!(reference.leaks.is_empty(), "stock 5.5.1 returns a password: {:?}", reference.leaks);
     let mut stricter = &expected() & &reference.denied;
     // The provider allows this one request, because denying it loses the message.
     ensure!(stricter.remove("broker with-rules CHECK_RESPONSE 37"), "RMQ712 is wrong about transaction checks");
     Assertion::Accounts.check(stricter.is_empty(), || format!("only stock 5.5.1 denies: {stricter:#?}"))?;
-    for request in
-        ["broker no-rules NOTHING 33", "broker with-rules OTHER_TOPIC 36", "grpc no-rules AS_ADMIN SendMessage"]
-    {
+    for request in ["broker no-rules NOTHING 33", "broker with-rules OTHER_TOPIC 36"] {
         ensure!(reference.allowed.contains(request), "RMQ712 is wrong: stock 5.5.1 does not allow {request}");
     }
     // The name servers and proxies of 5.3.0 to 5.3.2 are not available as jars.
