@@ -72,7 +72,7 @@ fn post_render_for_helm4(args: &[OsString], caller: Caller) -> String {
     };
     let mut session = new_session(caller, &matches);
     session.keep_notices_for_helm4();
-    let errors = (command.run)(&matches, &mut session).err();
+    let errors = (command.run)(&matches, &mut session).err().map(|errors| session.root_cause(errors));
     if let Some(errors) = &errors {
         session.emit(errors.clone());
     }
@@ -179,7 +179,7 @@ fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches
     let mut session = new_session(caller, matches);
     let result = (command.run)(matches, &mut session);
     if let Err(diagnostics) = result {
-        session.emit(diagnostics);
+        session.emit(session.root_cause(diagnostics));
         return EXIT_FAILURE;
     }
     match (session.has_failing_findings, session.is_inconclusive) {

@@ -3,8 +3,9 @@
 use std::cell::RefCell;
 use std::cmp::Reverse;
 
+use crate::analysis::load::input_kind::InputKind;
 use crate::collect;
-use crate::diagnostic::source::Sources;
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
 use crate::i18n::chinese;
@@ -30,6 +31,8 @@ pub(crate) struct Session {
     pub(crate) has_failing_findings: bool,
     /// True if the command completed, but must exit with 3 because it lacks the facts for a verdict.
     pub(crate) is_inconclusive: bool,
+    /// Each file that was read, with the kinds that the command takes in its place.
+    expected_kinds: Vec<(SourceId, &'static [InputKind])>,
     format: MessageFormat,
     quiet: bool,
     /// The warnings and summaries so far, one line each. `None` unless Helm 4 is the caller.
@@ -44,10 +47,30 @@ impl Session {
             caller,
             has_failing_findings: false,
             is_inconclusive: false,
+            expected_kinds: Vec::new(),
             format,
             quiet,
             helm4_notices: None,
         }
+    }
+
+    /// Records the kinds of file that the command reads from `source`, or rejects with a more specific message.
+    pub(crate) fn expect(&mut self, source: SourceId, kinds: &'static [InputKind]) {
+        self.expected_kinds.push((source, kinds));
+    }
+
+    /// Returns the errors of a failed command, or their cause if a file is of the wrong kind. A command that succeeds
+    /// is never second-guessed.
+    pub(crate) fn root_cause(&self, errors: Diagnostics) -> Diagnostics {
+        let mut causes = Diagnostics::new();
+        for (source, expected) in &self.expected_kinds {
+            if let Some(file) = self.sources.get(*source)
+                && let Some(kind) = InputKind::detect(&file.name, &file.text).filter(|kind| !expected.contains(kind))
+            {
+                causes.push(kind.misplaced_error(&file.name, &file.text));
+            }
+        }
+        if causes.is_empty() { errors } else { causes }
     }
 
     /// Also keeps the warnings and summaries for [`Self::helm4_output`].
@@ -132,8 +155,8 @@ impl Session {
             }
             MessageFormat::Github => github::workflow_commands(&self.sources, diagnostics),
         };
-        // Input bytes that are not valid text were decoded to placeholders. Show them as the replacement character.
-        text.replace(documents::is_byte_placeholder, "\u{fffd}")
+        // Input bytes that are not valid text were decoded to placeholders. Show them as question marks.
+        text.replace(documents::is_byte_placeholder, "?")
     }
 
     fn text_blocks(&self, diagnostics: &Diagnostics, colour: Colour) -> String {

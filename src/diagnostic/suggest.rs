@@ -14,6 +14,10 @@ pub fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) ->
         .map(|(_, candidate)| candidate)
 }
 
+pub(super) fn is_one_edit_away(a: &str, b: &str) -> bool {
+    edit_distance(a, b) <= 2
+}
+
 /// Returns the edit distance (optimal string alignment) in half edits. A case change costs 1, and other edits cost 2.
 fn edit_distance(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());

@@ -1,6 +1,7 @@
 //! Address blocks in CIDR notation.
 
 use std::net::IpAddr;
+use std::ops::RangeInclusive;
 
 /// An IPv4 or IPv6 address block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +18,18 @@ impl Cidr {
             IpAddr::V4(address) => (true, u128::from(address.to_bits()), 32_u32),
             IpAddr::V6(address) => (false, address.to_bits(), 128),
         };
-        Some(Self { is_ipv4, address, host_bits: width.checked_sub(prefix.parse().ok()?)? })
+        // Kubernetes rejects a sign or a leading zero, which Rust accepts.
+        let length = prefix.parse::<u32>().ok().filter(|length| length.to_string() == prefix)?;
+        Some(Self { is_ipv4, address, host_bits: width.checked_sub(length)? })
+    }
+
+    pub(crate) fn is_ipv4(self) -> bool {
+        self.is_ipv4
+    }
+
+    pub(crate) fn range(self) -> RangeInclusive<u128> {
+        let host_mask = u128::MAX.checked_shr(128 - self.host_bits).unwrap_or(0);
+        self.address & !host_mask..=self.address | host_mask
     }
 
     /// Returns true if the address is not the first of its block, as in `10.0.0.1/24`.

@@ -1,9 +1,11 @@
 //! Kubernetes objects as YAML: multi-document input, typed views, schema validation, patches and scalar types.
 
+pub(crate) mod admission;
 pub(crate) mod cidr;
 pub mod digest;
 pub(crate) mod dns;
 pub mod documents;
+pub(crate) mod json;
 pub(crate) mod load_balancer;
 pub mod patch;
 mod port_range;

@@ -354,7 +354,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     };
     let entries: Vec<AssumptionEntry<'_>> = assessment.assumptions.iter().map(entry).collect();
     let report = Report {
-        answer: OutcomeEntry::new(assessment.outcome()),
+        answer: OutcomeEntry { survived: assessment.is_survived(), outcome: assessment.outcome() },
         conditional: entries.iter().any(|entry| entry.condition),
         pause_measured: assessment.is_pause_measured,
         loss_causes: &assessment.causes,

@@ -166,7 +166,7 @@ fn rank_cluster(setup: &Setup, question: Question<'_>) -> ClusterRank {
         assess(setup, failure)
     };
     let Ok(assessment) = assessed else { return ClusterRank::CannotBeAssessed };
-    let survives = assessment.outcome().is_survived();
+    let survives = assessment.is_survived();
     let is_unrelated = matches!(failure, Failure::Named(names) if !names.iter().any(|name| setup.is_known_name(name)));
     if is_unrelated {
         return if survives { ClusterRank::UnrelatedAndSurvives } else { ClusterRank::UnrelatedAndFails };

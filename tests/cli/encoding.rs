@@ -136,11 +136,11 @@ fn a_diff_is_printed_as_utf8() {
 }
 
 #[test]
-fn invalid_bytes_are_shown_as_replacement_characters() {
+fn invalid_bytes_are_shown_as_question_marks() {
     let args = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "mq", "--apply", "-"];
     // The line conflicts with the broker's address, so the error quotes it. Its comment has two invalid UTF-8 bytes.
     let stderr = rmq(args).stdin(b"10.0.0.9 rocketmq-broker-1 # \xb1\xbe\n").run().failure();
-    assert!(stderr.contains("<stdin>:1:1") && stderr.contains("broker-1 # \u{fffd}\u{fffd}\n"), "{stderr}");
+    assert!(stderr.contains("<stdin>:1:1") && stderr.contains("broker-1 # ??\n"), "{stderr}");
 }
 
 #[test]

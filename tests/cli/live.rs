@@ -27,7 +27,9 @@ fn cluster(pods: &[(&str, &str, &str)]) -> TempDir {
 /// Like `cluster`, for the namespace `mq` with the objects of these clusters.
 fn deployed(names: &[&str]) -> TempDir {
     let manifests: Vec<String> = names.iter().map(|name| rmq(["render", name, "-n", "mq"]).run().success()).collect();
-    cluster(&[]).with_file("objects.yaml", manifests.join("---\n").replace("\nmetadata:\n", "\nmetadata:\n  uid: a\n"))
+    let text =
+        if names.is_empty() { "apiVersion: v1\nitems: []\nkind: List\n".to_owned() } else { manifests.join("---\n") };
+    cluster(&[]).with_file("objects.yaml", text.replace("\nmetadata:\n", "\nmetadata:\n  uid: a\n"))
 }
 
 fn run_in(dir: &TempDir, command_line: &str) -> Invocation {
@@ -94,6 +96,30 @@ fn plan_names_the_optional_kinds_that_it_may_not_list() {
     let output = run_in(&deployed(&["a"]).with_file("fault", deny_nodes), "plan --live values.yaml").run();
     assert!(output.stderr.contains("warning[RMQ066]: you may not list nodes,"), "{}", output.stderr);
     assert!(output.success().contains("a-broker"));
+}
+
+#[test]
+fn a_forbidden_kind_makes_only_its_own_checks_unknown() {
+    for (kind, values, is_unknown) in [
+        ("cronjobs", "broker: {config: {fileReservedTime: 96}}", false),
+        ("limitranges", "broker: {config: {fileReservedTime: 96}}", true),
+        ("limitranges", "{}", false),
+        ("networkpolicies", "{}", true),
+    ] {
+        let deny = format!("case $2 in *{kind}*) echo 'Error from server (Forbidden): no' >&2; exit 1;; esac");
+        let dir = deployed(&["a"]).with_file("fault", deny).with_file("values.yaml", values);
+        let output = run_in(&dir, "plan --live values.yaml --fail-on-unknown").run();
+        assert!(output.stderr.contains(&format!("you may not list {kind}")), "{}", output.stderr);
+        assert_eq!(output.code, i32::from(is_unknown), "{kind}: {}", output.transcript());
+        assert!(!dir.read("calls").contains(" all,"));
+    }
+}
+
+#[test]
+fn output_that_is_no_list_is_not_taken_for_an_empty_namespace() {
+    for fault in ["echo '<html>Log in</html>'; exit 0", "exit 0"] {
+        assert_fails(&cluster(&[]).with_file("fault", fault), "plan --live values.yaml", "not a list of objects");
+    }
 }
 
 #[test]

@@ -48,6 +48,7 @@ mod survives_live;
 mod survives_zones;
 mod unusable_files;
 mod usage;
+mod wrong_kind;
 
 use std::ffi::OsStr;
 

@@ -172,7 +172,7 @@ fn unreadable_input_is_rejected_with_the_cause() {
     importer.write("empty.json", "");
     for (args, cause) in [
         ("import half.json", "the file is truncated: copy it again"),
-        ("import values.yaml", "`values.yaml` contains no topics, consumer groups or ACL users"),
+        ("import values.yaml", "`values.yaml` is a values file"),
         ("import empty.json", "this file contains no objects"),
         ("import plain_acl.yml --secrets -", "`--secrets` cannot be `-`"),
         (

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
+mod access;
 mod agent;
 mod live;
 mod manifests;

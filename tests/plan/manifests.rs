@@ -221,7 +221,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
                 )],
                 Some(Outage),
                 false,
-                "NetworkPolicy blocks",
+                "can no longer connect",
             ),
         ],
     );

@@ -148,9 +148,9 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
     let is_new_policy = |object: &&str| object.contains("kind: NetworkPolicy") && object.contains("broker-g1");
     let policy = new.split("---\n").find(is_new_policy).unwrap();
     let edited = apply_replacements(&new, &[(policy, &policy.replace("shop", "other"))]);
-    assert!(!assess(&old, &edited).not_assessed.is_empty());
+    assert_eq!(worst_severity(&assess(&old, &edited)), Some(Severity::Stop));
 
-    for (selector, is_assessed) in [
+    for (selector, admits_the_same) in [
         ("{matchLabels: {app.kubernetes.io/component: broker}}", true),
         ("{matchLabels: {rmq.dev/group: '0'}}", false),
         (
@@ -163,6 +163,11 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
              podSelector: {selector}\n  ingress: [{{from: [{{podSelector: {{matchLabels: {{app: billing}}}}}}]}}]\n"
         );
         let assessment = assess(&format!("{old}{other}"), &format!("{new}{other}"));
-        assert_eq!(assessment.not_assessed.is_empty(), is_assessed, "{selector}: {}", plan_text(&assessment));
+        assert_eq!(
+            worst_severity(&assessment) < Some(Severity::Stop),
+            admits_the_same,
+            "{selector}: {}",
+            plan_text(&assessment)
+        );
     }
 }

@@ -145,9 +145,9 @@ fn names_cannot_control_the_terminal_or_the_shell() {
         push(&mut snapshot["failures"], json!({"address": "\u{9b}", "kind": "\r", "detail": "x".repeat(100_000)}));
     });
     let report = report(&hostile);
-    // U+202E reverses the text direction. The report replaces it and all control characters with U+FFFD.
+    // U+202E reverses the text direction. The report replaces it, backticks and all control characters.
     assert!(!report.replace('\n', "").contains(char::is_control));
     assert!(!report.contains('\u{202e}'));
-    assert!(report.contains("-g 'a\u{fffd}[2J\u{fffd}\u{fffd}$(reboot)'\\''\u{fffd}' -s`"), "{report}");
+    assert!(report.contains("-g 'a?[2J?'\\''$(reboot)'\\''\u{fffd}' -s`"), "{report}");
     assert!(report.len() < 5000, "{}", report.len());
 }

@@ -46,7 +46,7 @@ fn unusable_input_is_explained() {
         ("{\"rmqSnapshot\": 1}".to_owned(), "has an invalid field"),
         (format!("{text}2026-01-01T00:00:00Z error: pod not found\n"), "an error message after its snapshot"),
         (text.repeat(2), "more than one snapshot"),
-        ("mode: controller\n".to_owned(), "is not a status snapshot"),
+        ("some text\n".to_owned(), "is not a status snapshot"),
     ];
     for (input, expected) in cases {
         let error = rmq(&["status", "-"]).stdin(input.clone()).run().failure();

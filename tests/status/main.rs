@@ -4,6 +4,7 @@
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
+mod agreement;
 mod brokers;
 mod cli;
 mod consumers;

@@ -83,7 +83,7 @@ fn a_master_that_withholds_messages_is_reported() {
 fn contradictions_are_findings() {
     for (pointer, value, expected) in [
         ("/time", json!(seconds_ago(&healthy(), 600)), "the clocks differ"),
-        ("/syncStates/0/master", json!(REPLICA_ADDRESS), "the controllers do not list it"),
+        ("/syncStates/0/master", json!(REPLICA_ADDRESS), "the controllers elected `127.0.0.1:29901`"),
         ("/brokers/1/ha/replicas/0/inSync", json!(false), "counts fewer replicas"),
         ("/brokers/1/laterStats/bootTimestamp", json!("1"), "restarted during the snapshot"),
         ("/brokers/1/cluster", json!("Other"), "several clusters"),

@@ -59,7 +59,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         road: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
         // Manifests contain neither the DNS strategy nor node addresses, so these two fields are placeholders.
-        dns_strategy: fact_without_location("dns.strategy", DnsStrategy::Hosts),
+        dns_strategy: fact_without_location("dns.strategy", DnsStrategy::ByCommand),
         nodes: fact_without_location("nodes", Vec::new()),
         external: infer_external_access(topology, &endpoints),
         has_chosen_ports: topology.servers_with_role(Role::NameServer).any(has_assigned_port),

@@ -57,6 +57,10 @@ impl<'a> Topology<'a> {
         let uses_node_dns = server.workload.is_on_host_network && has_default_dns_policy;
         let first_host = list.split(':').next()?;
         let needs_cluster_dns = || self.parse_cluster_dns_name(first_host, server.namespace()).is_some();
+        let pod = self.object(&server.workload.place).and_then(|object| server.pod_spec(object));
+        if pod.and_then(|pod| pod.node().get("dnsPolicy")?.as_str()) == Some("Default") && needs_cluster_dns() {
+            return Some(maybe_blocked_by(reasons::HAS_NODE_DNS_POLICY, identity));
+        }
         (uses_node_dns && needs_cluster_dns()).then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
     }
 

@@ -287,6 +287,14 @@ pub(super) const CONTROLLERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     )),
 };
 
+pub(super) const HAS_NODE_DNS_POLICY: ObstacleReason = ObstacleReason {
+    text: Localized(
+        "Pods with `dnsPolicy: Default` use the node's DNS, which may not resolve the name servers",
+        "设置了 `dnsPolicy: Default` 的 Pod 通过节点的 DNS 解析域名，可能无法解析 NameServer",
+    ),
+    remedy: Some(Localized("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
+};
+
 pub(super) const USES_NODE_DNS: ObstacleReason = ObstacleReason {
     text: Localized(
         "Pods on the host network use the node's DNS, which may not resolve the name servers",

@@ -1,5 +1,6 @@
 //! Pods, Nodes and the status of workloads, as the API server reports them.
 
+use super::labels::{Labels, labels};
 use super::workload::controlling_owner;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
@@ -31,6 +32,7 @@ pub(crate) struct NodeStatus {
     pub(crate) region: Option<String>,
     pub(crate) is_cordoned: bool,
     pub(crate) is_ready: bool,
+    pub(crate) labels: Labels,
 }
 
 impl LiveObjects {
@@ -67,6 +69,7 @@ impl NodeStatus {
         let unschedulable = node.at(&FieldPath::from(["spec", "unschedulable"]));
         Self {
             name: identity.name.clone(),
+            labels: labels(node.at(&FieldPath::from(["metadata", "labels"]))),
             zone: label(ZONE_LABEL),
             region: label(REGION_LABEL),
             is_cordoned: unschedulable.is_some_and(|flag| flag.value == Value::Bool(true)),

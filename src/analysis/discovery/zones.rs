@@ -2,14 +2,14 @@
 //!
 //! Source: Kubernetes documentation, "Pod Topology Spread Constraints" and "Assigning Pods to Nodes".
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::labels::POD_NAME;
+use super::labels::{POD_NAME, labels};
 use super::workload::anti_affinity_selector;
 use super::{Inventory, NodeConstraint, Selector, Workload, pinned, required_anti_affinity};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL, counts_no_pods, is_required_zone_spread};
 use crate::k8s::view::PodSpec;
-use crate::yaml::Node;
+use crate::yaml::{FieldPath, Node};
 
 /// Labels that a controller adds, and that differ between workloads and between their revisions.
 const REVISION_LABELS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
@@ -24,6 +24,8 @@ pub(super) struct ZoneConstraints {
     allowed: Vec<String>,
     /// The Pod anti-affinity terms, followed by the topology spread constraint.
     spreads: Vec<SpreadConstraint>,
+    /// A node must match one of these; empty if the Pod has no node selector and no required node affinity.
+    node_selectors: Vec<Selector>,
 }
 
 /// A required topology spread constraint over zones, or a Pod anti-affinity term expressed as one.
@@ -49,8 +51,37 @@ impl ZoneConstraints {
             Some(zone) => vec![zone],
             None => pinned::allowed_label_values(spec, &[ZONE_LABEL]).unwrap_or_default(),
         };
-        Self { allowed, spreads: from_anti_affinity.chain(topology_spread).collect() }
+        Self {
+            allowed,
+            spreads: from_anti_affinity.chain(topology_spread).collect(),
+            node_selectors: node_selectors(spec),
+        }
     }
+
+    /// Returns the zones of the Nodes in the input that can run the Pod; `None` if the input does not show them.
+    fn zones_of_nodes(&self, inventory: &Inventory) -> Option<Vec<String>> {
+        let mut zones = BTreeSet::new();
+        for node in &inventory.live.nodes {
+            if self.node_selectors.iter().any(|selector| selector.matches(&node.labels)) {
+                zones.insert(node.zone.clone()?);
+            }
+        }
+        (!zones.is_empty()).then(|| zones.into_iter().collect())
+    }
+}
+
+fn node_selectors(spec: PodSpec<'_>) -> Vec<Selector> {
+    let required = labels(spec.get("nodeSelector"));
+    let path = FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
+    let terms = spec.at(&path).map_or(&[][..], |affinity| affinity.items("nodeSelectorTerms"));
+    let mut selectors: Vec<Selector> = terms.iter().filter_map(Selector::from_node).collect();
+    if selectors.is_empty() && !required.is_empty() {
+        selectors.push(Selector::default());
+    }
+    for selector in &mut selectors {
+        selector.labels.clone_from(&required);
+    }
+    selectors
 }
 
 impl SpreadConstraint {
@@ -94,15 +125,18 @@ pub(crate) struct ZoneRuleResolver {
 impl ZoneRuleResolver {
     /// Returns the rule for the Pods of a workload, or `None` if they can run in any zone together.
     pub(crate) fn resolve(&mut self, inventory: &Inventory, workload: &Workload) -> Option<ZoneRule> {
-        let ZoneConstraints { allowed, spreads } = inventory.zone_constraints(workload)?;
+        let constraints = inventory.zone_constraints(workload)?;
+        let ZoneConstraints { allowed, spreads, .. } = constraints;
+        let of_nodes = constraints.zones_of_nodes(inventory).filter(|_| allowed.is_empty());
+        let has_node_constraint = workload.nodes == NodeConstraint::Chosen && of_nodes.is_none();
+        let allowed = of_nodes.unwrap_or_else(|| allowed.clone());
         // A constraint spreads only the Pods that it selects.
         let constraint = spreads.iter().find(|constraint| constraint.selects(workload));
         let spread = constraint.map(|constraint| self.resolve_spread(inventory, workload, constraint));
         if spread.is_none() && allowed.is_empty() {
             return None;
         }
-        let has_node_constraint = workload.nodes == NodeConstraint::Chosen;
-        Some(ZoneRule { allowed: allowed.clone(), has_node_constraint, spread })
+        Some(ZoneRule { allowed, has_node_constraint, spread })
     }
 
     /// Returns the [`ZoneSpread`] of a constraint. Workloads in one namespace share it if their constraints are equal

@@ -3,20 +3,20 @@
 //! Lint, connectivity, survival and the diagram all start from [`load`]. `plan` and `post-render` use a [`Finder`]
 //! directly, to avoid keeping every parsed document in memory.
 
+pub(crate) mod input_kind;
 pub(crate) mod kind;
 pub(crate) mod relevance;
 pub(crate) mod rendered;
 
 use std::collections::BTreeSet;
 
+use self::input_kind::InputKind;
 use self::kind::SkippedFile;
 use super::discovery::{ConfigText, DetailLevel, Finder, Inventory, Workload};
-use super::status;
 use crate::cluster::{Fact, Role};
 use crate::collect::CollectOrdered;
-use crate::diagnostic::shell::shell_quote;
+use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Document, is_manifest};
 use crate::yaml::{Entry, Mapping, Node, mapping};
 
@@ -40,7 +40,7 @@ pub(crate) enum InputItem {
     Manifest(usize),
     /// A kustomize patch. Discovery skips it, because it is an incomplete workload.
     Patch,
-    /// A file or document that is not valid YAML, or a snapshot of `rmq status`.
+    /// A file or document that is not valid YAML, or a file for another command.
     Invalid(Diagnostics),
     /// A YAML file without Kubernetes objects, with its parsed documents: Helm values of `rmq` or of another chart.
     Values(SourceId, Vec<Node>),
@@ -109,13 +109,8 @@ impl<'a> LoadedInput<'a> {
     /// Classifies one input file, and appends an item for the whole file or for each of its documents.
     fn add_file(&mut self, sources: &'a Sources, file: SourceId) {
         let (name, text) = (sources.get(file).map_or("", |source| &source.name), sources.text(file));
-        if status::is_snapshot(text) {
-            let error = Diagnostic::error(code::OTHER_FORMAT, msg!("`{}` is a status snapshot, not a manifest", name));
-            let help = msg!(
-                "check the snapshot with `rmq status {}`",
-                shell_quote(if name == "<stdin>" { "-" } else { name })
-            );
-            return self.items.push(InputItem::Invalid(error.help(help).into()));
+        if let Some(kind) = InputKind::detect_non_deployment(text) {
+            return self.items.push(InputItem::Invalid(kind.misplaced_error(name, text).into()));
         }
         if sources.get(file).is_some() && self.try_add_config_file(file, name, text) {
             return;

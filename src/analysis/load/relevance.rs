@@ -1,9 +1,9 @@
 //! Decides whether to lint a file that was found in a directory.
 
+use super::input_kind::InputKind;
 use super::kind::{
     SkippedFile, is_acl_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
 };
-use crate::analysis::status;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 use crate::values::Mode;
@@ -35,8 +35,8 @@ pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
     }
-    // A saved snapshot of `rmq status` mentions RocketMQ, but is not deployed.
-    if status::is_snapshot(text) {
+    // A saved snapshot or export mentions RocketMQ, but is not deployed.
+    if InputKind::detect_non_deployment(text).is_some() {
         return Relevance::Unrelated;
     }
     if mentions_rocketmq(file_name, text) { Relevance::RocketMq } else { classify_yaml(text) }

@@ -6,8 +6,9 @@ use serde_json::Value;
 
 use super::config::PERM_WRITE;
 use super::diff::{self, Change};
-use super::live;
 use super::side::{Object, Side};
+use super::{exposure, live};
+use crate::analysis::connectivity::AccessChange;
 use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, Workload, config_entries};
 use crate::cluster::Role;
 use crate::k8s::schema;
@@ -20,6 +21,7 @@ pub(super) struct Comparison<'a> {
     /// Whether the brokers authenticate clients, as `[old, new]`; `None` where that is unknown.
     requires_acl: OnceCell<[Option<bool>; 2]>,
     has_writable_group: OnceCell<bool>,
+    access_change: OnceCell<AccessChange>,
 }
 
 /// The old or the new version of a Kubernetes object, parsed as JSON.
@@ -38,7 +40,13 @@ pub(super) struct ObjectPair<'a> {
 
 impl<'a> Comparison<'a> {
     pub(super) fn new(old: &'a Side<'a>, new: &'a Side<'a>) -> Self {
-        Self { old, new, requires_acl: OnceCell::new(), has_writable_group: OnceCell::new() }
+        Self {
+            old,
+            new,
+            requires_acl: OnceCell::new(),
+            has_writable_group: OnceCell::new(),
+            access_change: OnceCell::new(),
+        }
     }
 
     /// Returns the new objects in the order in which they are applied, each with its old version.
@@ -89,12 +97,25 @@ impl<'a> Comparison<'a> {
         *self.has_writable_group.get_or_init(|| self.new.workloads_with_role(Role::Broker).any(is_writable))
     }
 
+    pub(super) fn access_change(&self) -> AccessChange {
+        *self.access_change.get_or_init(|| exposure::find_access_change(self))
+    }
+
     /// Returns `Some(true)` if the change enables ACL on the brokers, `Some(false)` if it disables ACL, or else `None`.
     pub(super) fn changed_acl_requirement(&self) -> Option<bool> {
-        match *self.requires_acl.get_or_init(|| [self.old, self.new].map(requires_acl)) {
+        match self.acl_requirements() {
             [Some(old), Some(new)] if old != new => Some(new),
             _ => None,
         }
+    }
+
+    /// Returns true unless the brokers are known to accept clients without credentials, before and after the change.
+    pub(super) fn enforces_acl(&self) -> bool {
+        self.acl_requirements() != [Some(false); 2]
+    }
+
+    fn acl_requirements(&self) -> [Option<bool>; 2] {
+        *self.requires_acl.get_or_init(|| [self.old, self.new].map(requires_acl))
     }
 }
 

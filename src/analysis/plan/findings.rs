@@ -26,6 +26,16 @@ impl Finding {
     /// severity of a change that is deferred or has no effect yet.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
+            // These warnings, too, say that messages can be lost.
+            rules::dledger_message_loss::CODE
+            | rules::storage_ephemeral::CODE
+            | rules::store_shared::CODE
+            | rules::timer_message_loss::CODE
+            | rules::unclean_master::CODE
+                if !is_auxiliary =>
+            {
+                Severity::Loss
+            }
             _ if !self.is_error => Severity::Behind,
             rules::removed_api::CODE
             | rules::selector_mismatch::CODE
@@ -33,11 +43,7 @@ impl Finding {
             | rules::request_above_limit::CODE => Severity::Refused,
             rules::console_without_login::CODE | rules::default_login::CODE => Severity::Stop,
             _ if is_auxiliary => Severity::Behind,
-            rules::dledger_message_loss::CODE
-            | rules::storage_ephemeral::CODE
-            | rules::store_shared::CODE
-            | rules::unclean_master::CODE
-            | rules::unproven_broker_key::CODE => Severity::Loss,
+            rules::unproven_broker_key::CODE => Severity::Loss,
             rules::raft_group_size::CODE
             | rules::copies_missing::CODE
             | rules::version_unfit::CODE

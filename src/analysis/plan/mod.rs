@@ -9,6 +9,7 @@
 
 mod access;
 mod acl_sync;
+mod admission;
 mod agent;
 mod analysis;
 mod autoscaling;
@@ -17,6 +18,7 @@ mod comparison;
 mod config;
 mod defaults;
 mod diff;
+mod exposure;
 mod findings;
 mod forwarding;
 mod input;
@@ -25,7 +27,6 @@ mod live;
 mod objects;
 mod outage;
 mod outcome;
-mod quota;
 mod rejection;
 mod related;
 mod retention;
@@ -158,6 +159,31 @@ impl From<Plan> for Assessment {
     }
 }
 
+impl Assessment {
+    /// Marks the checks as not assessed that need these resources, which the user may not list. Other resources are
+    /// not assessed as soon as the new manifests contain them.
+    #[cfg(feature = "cli")]
+    pub(crate) fn add_denied_kinds(&mut self, resources: &[String]) {
+        let starts_pods = !self.restarts.is_empty() || self.plan.added > 0 || !self.plan.effects.is_empty();
+        for resource in resources {
+            let is_needed = match resource.split('.').next().unwrap_or_default() {
+                "deployments" | "services" | "configmaps" | "networkpolicies" => true,
+                "resourcequotas" | "limitranges" | "pods" | "persistentvolumeclaims" => starts_pods,
+                _ => false,
+            };
+            if is_needed {
+                let reason = crate::diagnostic::msg!("the checks that need {}, which you may not list", resource);
+                self.plan.unknown.push(reason.clone());
+                self.not_assessed.push(ChangeNote {
+                    object: String::new(),
+                    change: String::new(),
+                    reason: Some(reason),
+                });
+            }
+        }
+    }
+}
+
 /// Compares the current state of a cluster with its desired state.
 pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
     assess(old, new).plan
@@ -174,7 +200,8 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     access::assess(&comparison, &mut collector);
     topics::assess(&comparison, &mut collector);
     retention::assess(&comparison, &mut collector);
-    quota::assess(&comparison, &mut collector);
+    admission::assess(&comparison, &transition, &mut collector);
+    exposure::assess(&comparison, &mut collector);
     // Skip the regression checks if nothing changed: live objects and their source manifests can lint differently.
     if collector.has_differences() {
         outcome::assess(&comparison, &transition, &mut collector);

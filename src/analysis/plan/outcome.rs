@@ -195,7 +195,8 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     };
     // `Messages` is ordered from best to worst.
     let is_worse_for_messages = new.messages > old.messages;
-    let message = if is_worse_for_messages && matches!(new.messages, Messages::Lost) {
+    let is_loss = is_worse_for_messages && matches!(new.messages, Messages::Lost);
+    let message = if is_loss {
         msg!("Fault tolerance is reduced: one node failure can then lose acknowledged messages")
     } else if old.sending == Sending::GoesOn && new.sending == Sending::Stops {
         msg!("Fault tolerance is reduced: one node failure then blocks producers")
@@ -211,7 +212,8 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     record_on_all_brokers(
         comparison,
         Rank::Regression,
-        &Effect::new(Severity::Restart, message).help(msg!("Run `rmq survives` for details")),
+        &Effect::new(if is_loss { Severity::Loss } else { Severity::Restart }, message)
+            .help(msg!("Run `rmq survives` for details")),
         collector,
     );
 }

@@ -183,5 +183,11 @@ impl NodePorts {
     }
 }
 fn runs_only_name_servers(workload: &ObjectVersion<'_>) -> bool {
-    workload.components().map(|component| component.role).eq([Role::NameServer])
+    // The volume of an embedded controller holds its metadata.
+    let inventory = &workload.side.inventory;
+    let embeds_controller = workload.components().any(|component| {
+        let mut files = component.config_files_or_templates().iter();
+        files.any(|file| inventory.setting(*file, "enableControllerInNamesrv").as_deref() == Some("true"))
+    });
+    !embeds_controller && workload.components().map(|component| component.role).eq([Role::NameServer])
 }

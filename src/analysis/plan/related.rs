@@ -7,8 +7,7 @@ use serde_json::Value;
 use super::agent;
 use super::json::{self, Lookup, visit_fields};
 use super::side::{Object, Side, label};
-use crate::analysis::discovery::{POD_NAME, Selector, Workload, includes};
-use crate::cluster::Role;
+use crate::analysis::discovery::{Selector, Workload, includes};
 
 /// Kinds that can affect RocketMQ Pods without referring to them by name.
 const IMPLICITLY_APPLIED_KINDS: [&str; 9] = [
@@ -30,8 +29,6 @@ pub(super) struct References {
     pub(super) objects: BTreeSet<String>,
     /// The label keys that any selector in the input uses.
     pub(super) selector_keys: BTreeSet<String>,
-    /// True if a policy, other than a broker group's own NetworkPolicy, may apply to only some of the brokers.
-    pub(super) has_group_specific_policy: bool,
     /// The names of the RocketMQ workloads, of their Services, and of the objects that their Pods refer to.
     names: BTreeSet<String>,
     /// The DNS labels (dot-separated segments) of the host names in the RocketMQ workloads and config files.
@@ -50,7 +47,7 @@ impl References {
     /// Scans one set of manifests for selector keys, and for the objects and hosts that its RocketMQ workloads refer
     /// to.
     pub(super) fn new(side: &Side<'_>) -> Self {
-        let mut references = Self { has_group_specific_policy: has_group_specific_policy(side), ..Self::default() };
+        let mut references = Self::default();
         let mut indexed_services = BTreeSet::new();
         for object in &side.objects {
             if matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret") {
@@ -180,31 +177,6 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
                 || refers_to_rocketmq(side, object, value)
         }
     }
-}
-
-/// Returns true if a policy names a label in which broker Pods differ, unless it is a broker group's own NetworkPolicy.
-/// It searches the policy's text, because each network plugin has its own selector syntax.
-fn has_group_specific_policy(side: &Side<'_>) -> bool {
-    let brokers: Vec<&Workload> = side.workloads_with_role(Role::Broker).map(|(workload, _)| workload).collect();
-    let mut differing_keys = BTreeSet::from([POD_NAME]);
-    for (previous, next) in brokers.iter().zip(brokers.iter().skip(1)) {
-        for key in previous.labels.keys().chain(next.labels.keys()) {
-            if previous.labels.get(key) != next.labels.get(key) {
-                differing_keys.insert(key);
-            }
-        }
-    }
-    for policy in side.objects.iter().filter(|object| object.identity.kind.ends_with("Policy")) {
-        let value = policy.value();
-        if side.component_label(&value) == Some("broker") && side.has_object("StatefulSet", &policy.identity.name) {
-            continue;
-        }
-        let mut words = policy.json.split(|ch: char| !ch.is_ascii_alphanumeric() && !"-_./".contains(ch));
-        if words.any(|word| differing_keys.contains(word)) {
-            return true;
-        }
-    }
-    false
 }
 
 /// Returns the RocketMQ workloads that `selector` matches. `object` is the object that contains the selector.

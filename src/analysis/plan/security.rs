@@ -1,8 +1,4 @@
-//! Assesses changes to the ACL provider, to certificate verification and to the client list, in `rmq`'s manifests.
-
-use std::collections::BTreeSet;
-
-use serde_json::Value;
+//! Assesses changes to the ACL provider and to certificate verification, in `rmq`'s manifests.
 
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
@@ -85,52 +81,4 @@ pub(super) fn assess_provider(pair: &ObjectPair<'_>, new_class: Option<&str>) ->
     }
     let message = msg!("The ACL provider is removed: ACL users gain access that their rules do not grant");
     Effect::new(Severity::Stop, message).help(msg!("Run `rmq explain {}` for the fix", "RMQ712")).into()
-}
-
-/// The entry of [`allowed_sources`] for a rule without peers.
-const ANY_SOURCE: &str = "*";
-
-/// Assesses a changed NetworkPolicy by the sources that it admits; `None` if more than its sources changes.
-pub(super) fn assess_client_list(pair: &ObjectPair<'_>) -> Option<Verdict> {
-    let [old, new] = [&pair.old, &pair.new].map(|policy| policy.value.at("spec"));
-    let has_same_scope = ["podSelector", "policyTypes", "egress"].iter().all(|field| old.at(field) == new.at(field));
-    if !pair.is_rendered_by_rmq() || !has_same_scope {
-        return None;
-    }
-    let (old_rules, new_rules) = (old.items("ingress"), new.items("ingress"));
-    if pair.new.component_label() == Some("console") && old_rules.is_empty() != new_rules.is_empty() {
-        return Some(if new_rules.is_empty() {
-            harmful(Severity::Small, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
-        } else {
-            harmful(Severity::Behind, msg!("Other Pods can then connect to RocketMQ Dashboard"))
-        });
-    }
-    if !old_rules.iter().map(|rule| rule.at("ports")).eq(new_rules.iter().map(|rule| rule.at("ports"))) {
-        return None;
-    }
-    let (mut is_narrowed, mut is_widened) = (false, false);
-    for (old_rule, new_rule) in old_rules.iter().zip(new_rules) {
-        let (before, after) = (allowed_sources(old_rule), allowed_sources(new_rule));
-        if after.contains(ANY_SOURCE) && !before.contains(ANY_SOURCE) {
-            return Some(harmful(Severity::Stop, msg!("The client list is removed: every source can connect")));
-        }
-        is_narrowed |= !before.is_subset(&after);
-        is_widened |= !after.is_subset(&before);
-    }
-    Some(if is_narrowed {
-        harmful(Severity::Stop, msg!("Clients that the new client list does not cover can no longer connect"))
-    } else if is_widened {
-        harmful(Severity::Small, msg!("The client list admits additional sources"))
-    } else {
-        Verdict::Harmless("the order does not matter")
-    })
-}
-
-fn allowed_sources(rule: &Value) -> BTreeSet<String> {
-    let mut sources = BTreeSet::new();
-    sources.extend(rule.items("from").iter().map(Value::to_string));
-    if sources.is_empty() {
-        sources.insert(ANY_SOURCE.to_owned());
-    }
-    sources
 }

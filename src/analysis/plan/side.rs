@@ -13,6 +13,7 @@ use super::live;
 use super::related::References;
 use super::retention::Traffic;
 use super::state::Status;
+use crate::analysis::connectivity::is_network_policy;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::collect;
@@ -168,6 +169,7 @@ impl<'a> Side<'a> {
         self.kinds.insert(identity.kind.clone());
         self.status.record_object(&identity, tree, &value);
         if !is_compared(&identity, &value, desired) {
+            self.status.other_policies.extend(is_network_policy(&identity).then(|| tree.clone()));
             return None;
         }
         remove_status(tree);

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::json::{Lookup, parse_labels, to_u32};
-use super::quota::pod_amount;
 use super::side::label;
 use crate::analysis::discovery::live::{self, NodeStatus};
 use crate::analysis::discovery::{Labels, Workload};
+use crate::k8s::admission::Pod;
 use crate::k8s::documents::Identity;
 use crate::yaml::Node;
 
@@ -31,6 +31,14 @@ pub(super) struct ScheduledPod {
     pub(super) requests: [u64; 3],
 }
 
+/// The unfinished Pods of one workload.
+#[derive(Clone, Debug)]
+pub(super) struct RunningPods {
+    /// Can differ from the Pod template, because admission adds defaults and sidecars.
+    pub(super) first: Pod,
+    pub(super) count: u32,
+}
+
 /// The state of a running cluster.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Status {
@@ -45,6 +53,12 @@ pub(super) struct Status {
     pub(super) requested: BTreeMap<String, [u64; 3]>,
     /// The ResourceQuotas and LimitRanges.
     pub(super) quotas: BTreeMap<Identity, Value>,
+    /// The unfinished Pods, by the namespace and the `KIND NAME` of their workload.
+    pub(super) running_pods: BTreeMap<(Option<String>, String), RunningPods>,
+    /// The PVCs, by name, each with its namespaces.
+    claims: BTreeMap<String, BTreeSet<Option<String>>>,
+    /// The live network policies that an apply leaves in place, because they belong to something else.
+    pub(super) other_policies: Vec<Node>,
     /// The ServiceAccounts and PriorityClasses, as `KIND NAME`.
     pub(super) referable: BTreeSet<String>,
     /// For each zone, whether one of its nodes accepts new Pods.
@@ -65,6 +79,9 @@ impl Status {
             }
             "ServiceAccount" | "PriorityClass" => {
                 self.referable.insert(label(&identity.kind, &identity.name));
+            }
+            "PersistentVolumeClaim" => {
+                self.claims.entry(identity.name.clone()).or_default().insert(identity.namespace.clone());
             }
             "Service" => {
                 let ports = object.items("spec.ports").iter().filter_map(|port| to_u32(port.at("nodePort")));
@@ -102,8 +119,16 @@ impl Status {
 
     fn record_pod(&mut self, live: live::LivePod, pod: &Value) {
         let (node, is_ready) = (live.node, live.is_ready != Some(false));
-        let requests = RESOURCES.map(|resource| pod_amount(pod.pod_spec(), "requests", resource));
-        if let Some(node) = node.clone().filter(|_| !matches!(pod.text("status.phase"), Some("Succeeded" | "Failed"))) {
+        let admitted = Pod::new(pod.pod_spec());
+        let requests = RESOURCES.map(|resource| admitted.request(resource));
+        let is_running = !matches!(pod.text("status.phase"), Some("Succeeded" | "Failed"));
+        if let Some(owner) = owning_workload(pod).filter(|_| is_running && !pod.items("spec.containers").is_empty()) {
+            self.running_pods
+                .entry((live.namespace.clone(), owner))
+                .or_insert(RunningPods { first: admitted, count: 0 })
+                .count += 1;
+        }
+        if let Some(node) = node.clone().filter(|_| is_running) {
             for (total, amount) in self.requested.entry(node).or_default().iter_mut().zip(requests) {
                 *total = total.saturating_add(amount);
             }
@@ -113,6 +138,12 @@ impl Status {
 
     pub(super) fn pod(&self, workload: &Workload, ordinal: u32) -> Option<&ScheduledPod> {
         self.pods.get(&(workload.identity.namespace.clone(), workload.pod_name(ordinal)))
+    }
+
+    /// Returns true if the input has this PVC. An omitted namespace matches any other.
+    pub(super) fn has_claim(&self, namespace: Option<&String>, name: &str) -> bool {
+        let Some(namespaces) = self.claims.get(name) else { return false };
+        namespace.is_none() || namespaces.contains(&None) || namespaces.contains(&namespace.cloned())
     }
 
     pub(super) fn has_nodes(&self) -> bool {
@@ -156,5 +187,15 @@ impl Status {
     /// Returns true if the status shows that no Pod of the workload is waiting for an update.
     pub(super) fn is_up_to_date(&self, workload: &Identity) -> bool {
         self.ready.contains_key(workload) && !self.outdated.contains(workload)
+    }
+}
+
+/// Returns `KIND NAME` of the StatefulSet or Deployment that created a Pod.
+fn owning_workload(pod: &Value) -> Option<String> {
+    let owner = pod.items("metadata.ownerReferences").first()?;
+    match (owner.text("kind")?, owner.text("name")?) {
+        // A Deployment names its ReplicaSets `NAME-HASH`.
+        ("ReplicaSet", name) => Some(label("Deployment", name.rsplit_once('-')?.0)),
+        (kind, name) => Some(label(kind, name)),
     }
 }

@@ -1,6 +1,7 @@
 //! Formats the names, durations and sizes in findings.
 
 use crate::diagnostic::{Message, msg};
+use crate::k8s::documents;
 use crate::k8s::size::{Scaled, scale};
 
 /// The number of characters at which a string from a snapshot is cut. RocketMQ allows 255 for a consumer group.
@@ -12,7 +13,11 @@ const MAX_LISTED_NAMES: usize = 3;
 /// Prepares a string from a snapshot for use between backticks: limits its length, and replaces backticks and control
 /// characters.
 pub(crate) fn printable(text: &str) -> String {
-    let replace = |character: char| if character == '`' || character.is_control() { '\u{fffd}' } else { character };
+    let replace = |character: char| match character {
+        '`' => '\'',
+        _ if character.is_control() || documents::is_byte_placeholder(character) => '?',
+        _ => character,
+    };
     let mut characters = text.chars().map(replace);
     let mut printable: String = characters.by_ref().take(MAX_TEXT_CHARS).collect();
     if characters.next().is_some() {

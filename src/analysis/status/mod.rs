@@ -31,7 +31,7 @@ use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
 pub use questions::Answers;
 pub use read::MAX_SNAPSHOT_BYTES;
-pub(crate) use read::is_snapshot;
+pub(crate) use read::{is_collector_script, is_snapshot};
 pub use rules::CODES;
 use topology::Topology;
 

@@ -5,6 +5,7 @@ use serde::Deserialize;
 use super::format::printable;
 use super::snapshot::{Snapshot, VERSION};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::k8s::documents;
 
 /// The size limit of a snapshot.
 pub const MAX_SNAPSHOT_BYTES: usize = 64 << 20;
@@ -64,10 +65,8 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     let with_sorted_keys = || json_objects(text).next().filter(|json| json.contains(VERSION_KEY));
     // A prompt, an escape sequence or a log timestamp can precede the snapshot on its line.
     let mut objects = text.match_indices('{').filter_map(|(at, _)| text.get(at..));
-    let json = objects.find(|json| starts_with_version_key(json)).or_else(with_sorted_keys);
-    let json = match json {
-        Some(json) if !is_collector_script(text) => json,
-        _ => return Err(no_snapshot_error(name, text).into()),
+    let Some(json) = objects.find(|json| starts_with_version_key(json)).or_else(with_sorted_keys) else {
+        return Err(no_snapshot_error(name, text).into());
     };
     // A stream deserializer stops after the first JSON value, and reports where that value ends.
     let mut headers = serde_json::Deserializer::from_str(json).into_iter::<Header>();
@@ -101,8 +100,10 @@ fn collect_help() -> Message {
     msg!("collect a snapshot with `rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh`")
 }
 
-fn is_collector_script(text: &str) -> bool {
-    text.trim_start_matches('\u{feff}').starts_with("#!") && text.contains("RMQ_NAMESRV")
+/// The script may follow the command that printed it.
+pub(crate) fn is_collector_script(text: &str) -> bool {
+    let mut first_lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']).take(4);
+    first_lines.any(|line| line.starts_with("#!")) && text.contains("RMQ_NAMESRV")
 }
 
 fn version_error(name: &str, version: u64) -> Diagnostic {
@@ -123,9 +124,19 @@ fn parse_error(name: &str, error: &serde_json::Error) -> Diagnostic {
             msg!("collect it again, and redirect stdout to a file, without `2>&1` or `kubectl exec -t`"),
         )
     } else {
-        (msg!("the snapshot in `{}` has an invalid field: `{}`", name, printable(&error.to_string())), collect_help())
+        (msg!("the snapshot in `{}` has an invalid field: {}", name, describe_invalid_field(error)), collect_help())
     };
     Diagnostic::error(code::INVALID_SNAPSHOT, message).help(help)
+}
+
+/// Keeps the backticks that serde puts around a field's name.
+fn describe_invalid_field(error: &serde_json::Error) -> String {
+    let text = error.to_string();
+    if text.starts_with("missing field `") || text.starts_with("duplicate field `") {
+        text
+    } else {
+        format!("`{}`", printable(&text))
+    }
 }
 
 /// Returns the first error message in `text`, without the prompt, escape sequence or timestamp before it.
@@ -136,6 +147,9 @@ fn find_error(text: &str) -> Option<&str> {
             line.strip_prefix('\u{1b}').and_then(|rest| rest.split_once(|end: char| end.is_ascii_alphabetic()))
         {
             line = rest;
+        }
+        if documents::is_tool_error(line) {
+            return Some(line);
         }
         let after_time = line.trim_start_matches(|character: char| "0123456789TZ-+:.,[] ".contains(character));
         // After a prompt, a path is a command, which may contain a password.

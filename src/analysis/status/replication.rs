@@ -43,7 +43,7 @@ pub(super) struct Replication<'a> {
     pub(super) unknown: usize,
     /// The number of replicas that have all messages, but no replication connection to the master.
     pub(super) disconnected: usize,
-    /// True if the master still waits for a replica that is down or stuck, so that sends time out.
+    /// True if the master may still wait for a replica that is down or stuck, so that sends time out.
     pub(super) awaits_dead_replica: bool,
     /// The number of in-sync brokers that the master needs to acknowledge a message; `None` without its config.
     pub(super) required: Option<usize>,
@@ -71,9 +71,14 @@ impl<'a> Replication<'a> {
             !matches!(state, ReplicaState::InSync | ReplicaState::Unknown)
                 && sync_set.as_ref().is_some_and(|set| set.contains(address))
         };
+        let expected = group.members.len().max(dledger_peer_count(master)).max(configured);
+        // Only controllers with a leader report the SyncStateSet, and only they can remove a replica from it.
+        let may_await_any =
+            sync_set.is_none() && master.is_enabled("enableControllerMode") && 1 + caught_up - disconnected < expected;
         Self {
-            awaits_dead_replica: master.is_enabled("allAckInSyncStateSet") && replicas.iter().any(is_awaited),
-            expected: group.members.len().max(dledger_peer_count(master)).max(configured),
+            awaits_dead_replica: master.is_enabled("allAckInSyncStateSet")
+                && (may_await_any || replicas.iter().any(is_awaited)),
+            expected,
             in_sync: 1 + caught_up - disconnected,
             replicas,
             unknown,

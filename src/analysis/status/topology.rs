@@ -22,6 +22,8 @@ pub(super) struct Topology<'a> {
     silent: BTreeSet<&'a str>,
     /// The silent servers that accepted the connection, which proves that the collector's network works.
     hung: BTreeSet<&'a str>,
+    /// The addresses that refused a connection. Unlike a timeout, that is an answer from the server's host.
+    refusing: BTreeSet<&'a str>,
     /// True if any broker responded. If none did, the fault may be the collector's network instead of the brokers.
     reaches_brokers: bool,
     /// The addresses that share each short name.
@@ -66,6 +68,8 @@ impl<'a> Topology<'a> {
         let timeouts = snapshot.failures.iter().filter(|failure| failure.kind == "timeout" && snapshot.revision > 0);
         let hung =
             timeouts.map(|failure| failure.address.as_str()).filter(|address| silent.contains(address)).collect_set();
+        let refusals = snapshot.failures.iter().filter(|failure| failure.detail == "connection refused");
+        let refusing = refusals.map(|failure| failure.address.as_str()).collect_set();
         for group in groups.values_mut() {
             group.drop_removed_replicas(&silent);
         }
@@ -75,6 +79,7 @@ impl<'a> Topology<'a> {
             has_routes: snapshot.name_servers.iter().any(|server| server.groups.is_some()),
             silent,
             hung,
+            refusing,
             reaches_brokers: snapshot.brokers.iter().any(|broker| broker.responded),
             short_names,
         }
@@ -85,9 +90,15 @@ impl<'a> Topology<'a> {
         self.silent.contains(address)
     }
 
-    /// Returns true if a broker did not respond, although it accepted the connection or other brokers responded.
+    /// Returns true if a server refused the connection, and responded to no request.
+    pub(super) fn is_refusing(&self, address: &str) -> bool {
+        self.refusing.contains(address) && self.is_silent(address)
+    }
+
+    /// Returns true if a broker refused the connection, or did not respond although it accepted the connection or other
+    /// brokers responded.
     pub(super) fn is_broker_down(&self, address: &str) -> bool {
-        self.is_hung(address) || (self.reaches_brokers && self.is_silent(address))
+        self.is_hung(address) || self.is_refusing(address) || (self.reaches_brokers && self.is_silent(address))
     }
 
     pub(super) fn is_hung(&self, address: &str) -> bool {

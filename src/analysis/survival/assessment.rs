@@ -43,6 +43,11 @@ impl Assessment {
         &self.outcome
     }
 
+    /// Returns true if the cluster survives the failure, and no finding leaves a loss possible.
+    pub(crate) fn is_survived(&self) -> bool {
+        self.outcome.is_survived() && (self.risks.is_empty() || self.outcome.affects_no_broker())
+    }
+
     /// Returns true when [`Outcome::pause`] was measured in this configuration, with the recommended client settings.
     pub fn is_pause_measured(&self) -> bool {
         self.is_pause_measured

@@ -58,8 +58,10 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         return io::write_stdout(&lines);
     };
     let (name, text, encoding) = inputs::read_with_encoding(path)?;
-    check_is_hosts_file(&name, &text)?;
+    let checked = check_is_hosts_file(&name, &text);
     let file = session.sources.add(name, text);
+    session.expect(file, inputs::CLUSTER_KINDS);
+    checked?;
     let edited = access.and_then(|access| {
         if matches.get_flag("remove") {
             return hosts::remove(&access, &session.sources, file);

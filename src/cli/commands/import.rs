@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, string_arg};
+use crate::analysis::load::input_kind::InputKind;
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -54,7 +55,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let mut files = Vec::new();
     for path in matches.get_many::<PathBuf>("file").into_iter().flatten() {
-        files.push(inputs::read_manifests_and_warn(session, path)?);
+        files.push(inputs::read_manifests_and_warn(session, path, &[InputKind::Export, InputKind::AclFile])?);
     }
     let report = import(&session.sources, &files, string_arg(matches, "name").unwrap_or_default());
     let Imported { values, secrets } = session.report_to_result(report)?;

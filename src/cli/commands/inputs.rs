@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::analysis::lint;
+use crate::analysis::load::input_kind::InputKind;
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
@@ -23,6 +24,9 @@ pub(super) use crate::cli::io::is_stdin;
 
 /// The `--set` family of flags, in the order in which their values are loaded.
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
+
+/// The kinds of file that describe a cluster. A command that reads only values has its own error for manifests.
+pub(super) const CLUSTER_KINDS: &[InputKind] = &[InputKind::Values, InputKind::Manifests];
 
 /// Adds the arguments that specify a cluster: NAME, `-f`, the `--set` flags and `-n`.
 pub(super) fn define(command: Command) -> Command {
@@ -144,7 +148,9 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
         diagnostics.push(error.help("remove one of them"));
     } else {
         results.extend(paths.iter().map(|path| {
-            read_text(session, path, limits).and_then(|read| emit_notices(session, read)).map(Input::File)
+            read_text(session, path, limits, CLUSTER_KINDS)
+                .and_then(|read| emit_notices(session, read))
+                .map(Input::File)
         }));
     }
     for flag in SET_FLAGS {
@@ -175,7 +181,12 @@ type LoadedSource = (SourceId, Diagnostics);
 /// Reads values or manifests into the session.
 ///
 /// Empty stdin is an error: it usually means that the previous command failed, and it would select all defaults.
-fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Result<LoadedSource, Diagnostics> {
+fn read_text(
+    session: &mut Session,
+    path: &Path,
+    limits: &io::InputLimits,
+    kinds: &'static [InputKind],
+) -> Result<LoadedSource, Diagnostics> {
     let (name, bytes) = io::read(path, limits)?;
     let text = lint::decode_file(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
@@ -185,9 +196,10 @@ fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Re
             .into());
     }
     let (source, mut notices) = documents::add_pasted(&mut session.sources, name, text);
+    session.expect(source, kinds);
     let is_pasted = notices.iter().any(|notice| notice.code == code::PASTED_TEXT);
     if is_pasted && documents::is_empty(session.sources.text(source).as_bytes()) {
-        notices.extend(no_objects_error(Location { source, span: Span::new(0, 0) }));
+        notices.extend(no_objects_error(Location { source, span: Span::new(0, 0) }, kinds));
         return Err(notices);
     }
     Ok((source, notices))
@@ -200,19 +212,27 @@ fn emit_notices(session: &Session, (source, diagnostics): LoadedSource) -> Resul
 
 /// Reads a file that may contain manifests. Fails if the file has no objects, for example because all templates of a
 /// chart are disabled. Returns the file's ID, and the diagnostics about pasted terminal output that was removed.
-pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<LoadedSource, Diagnostics> {
-    let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS)?;
+pub(super) fn read_manifests(
+    session: &mut Session,
+    path: &Path,
+    kinds: &'static [InputKind],
+) -> Result<LoadedSource, Diagnostics> {
+    let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS, kinds)?;
     let text = session.sources.text(source);
     let error_range = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
     match error_range {
-        Some(range) => Err(no_objects_error(Location { source, span: Span::new(range.start, range.end) })),
+        Some(range) => Err(no_objects_error(Location { source, span: Span::new(range.start, range.end) }, kinds)),
         None => Ok((source, notices)),
     }
 }
 
 /// Reads a file of manifests like [`read_manifests`], and also prints the resulting diagnostics.
-pub(super) fn read_manifests_and_warn(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
-    read_manifests(session, path).and_then(|read| emit_notices(session, read))
+pub(super) fn read_manifests_and_warn(
+    session: &mut Session,
+    path: &Path,
+    kinds: &'static [InputKind],
+) -> Result<SourceId, Diagnostics> {
+    read_manifests(session, path, kinds).and_then(|read| emit_notices(session, read))
 }
 
 /// If `report` has an error in `input`, also reports any pasted terminal output in `input` as the likely cause.
@@ -227,9 +247,12 @@ pub(super) fn with_pasted_text_hint<T>(session: &Session, input: SourceId, repor
     if is_failure { report.prepend(documents::terminal_output_errors(&session.sources, input)) } else { report }
 }
 
-fn no_objects_error(location: Location) -> Diagnostics {
+fn no_objects_error(location: Location, kinds: &[InputKind]) -> Diagnostics {
     let error = Diagnostic::error(code::EMPTY_STREAM, "this file contains no objects").at(location);
     let error = error.note("the command that generated this input failed or produced no output");
+    if !kinds.contains(&InputKind::Values) {
+        return error.help("regenerate the file").into();
+    }
     error.help("regenerate the file; if it is meant to set no values, put `{}` in it").into()
 }
 

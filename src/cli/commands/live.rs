@@ -44,15 +44,19 @@ pub(super) fn validate(matches: &ArgMatches, own_flags: &[&str]) -> Option<Messa
     (!is_valid_timeout).then(|| msg!("`--timeout` must be a number of seconds from 1 to 86400, such as `300`"))
 }
 
-/// Reads the running cluster into the session.
-pub(super) fn read(matches: &ArgMatches, session: &mut Session, query: Query) -> Result<SourceId, Diagnostics> {
+/// Reads the running cluster into the session. Also returns the kinds that the user may not list.
+pub(super) fn read(
+    matches: &ArgMatches,
+    session: &mut Session,
+    query: Query,
+) -> Result<(SourceId, Vec<String>), Diagnostics> {
     let request = Request::new(query, |flag| string_arg(matches, flag).map(str::to_owned));
     let fetched = io::fetch_live(&request).map_err(|failure| describe(&failure, &request, session))?;
     if !fetched.denied_kinds.is_empty() {
         let message = msg!("you may not list {}, so the plan does not consider them", fetched.denied_kinds.join(", "));
         session.emit(Diagnostic::warning(code::CLUSTER_NOT_READ, message).help(access_help(query)).into());
     }
-    Ok(session.sources.add("<kubectl>", fetched.text))
+    Ok((session.sources.add("<kubectl>", fetched.text), fetched.denied_kinds))
 }
 
 fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostic {
@@ -115,7 +119,9 @@ fn equivalent_pipeline(request: &Request, session: &Session) -> String {
     let program = if io::no_file_access().is_some() { "rmq" } else { &session.caller.program };
     let name = request.name.as_ref().map(|name| format!(" --name {}", shell_quote(name))).unwrap_or_default();
     let kubectl = kubectl_command(request, session);
-    format!("{kubectl} get {REQUIRED_KINDS},nodes -o yaml --show-managed-fields | {program} plan{name} - values.yaml")
+    format!(
+        "{kubectl} get {REQUIRED_KINDS},resourcequotas,limitranges -o yaml --show-managed-fields | {program} plan{name} - values.yaml"
+    )
 }
 
 fn status_pipeline(request: &Request, session: &Session, collector_flags: &str, pod: &str) -> String {

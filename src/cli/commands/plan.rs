@@ -89,22 +89,24 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // With `--live`, the only file is NEW, although it has the position of OLD.
     let mut paths: Vec<PathBuf> = ["old", "new"].iter().filter_map(|name| matches.get_one(name).cloned()).collect();
     let new_path = paths.pop().unwrap_or_default();
-    let old_file = paths.first().map(|path| inputs::read_manifests_and_warn(session, path)).transpose()?;
-    let new = Input::File(inputs::read_manifests_and_warn(session, &new_path)?);
+    let old_file =
+        paths.first().map(|path| inputs::read_manifests_and_warn(session, path, inputs::CLUSTER_KINDS)).transpose()?;
+    let new = Input::File(inputs::read_manifests_and_warn(session, &new_path, inputs::CLUSTER_KINDS)?);
     let mut release = inputs::requested_release(matches, session);
-    let old = if let Some(file) = old_file {
-        Input::File(file)
+    let (old, denied_kinds) = if let Some(file) = old_file {
+        (Input::File(file), Vec::new())
     } else {
-        let objects = live::read(matches, session, Query::Objects)?;
+        let (objects, denied_kinds) = live::read(matches, session, Query::Objects)?;
         release = pipeline::select_live_release(&session.sources, objects, &new, release)?;
-        Input::File(objects)
+        (Input::File(objects), denied_kinds)
     };
     session.inputs = vec![old.clone(), new.clone()];
     // Check OLD and NEW separately, so that one empty file is enough for a warning.
     for one_input in session.inputs.chunks(1) {
         inputs::warn_if_all_empty(session, one_input);
     }
-    let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
+    let mut assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
+    assessment.add_denied_kinds(&denied_kinds);
     let plan = &assessment.plan;
     let fail_on = string_arg(matches, "fail-on").and_then(parse_severity);
     let reaches_threshold =

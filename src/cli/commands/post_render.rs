@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::analysis::load::input_kind::InputKind;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostics, Report};
@@ -75,6 +76,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
     let manifests = session.sources.add(name, text);
+    if has_no_objects {
+        session.expect(manifests, &[InputKind::Manifests, InputKind::Values, InputKind::ToolError]);
+    }
     let (result, is_hardening) = post_render(matches, session, manifests, config_file);
     let result = inputs::with_pasted_text_hint(session, manifests, result);
     write_report(matches, session, &result)?;

@@ -6,6 +6,7 @@ use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, live, paths, string_arg, string_args};
 use crate::analysis::lint;
+use crate::analysis::load::input_kind::InputKind;
 use crate::analysis::status::{self, Health, collector};
 use crate::cli::emit::{Session, colour_mode};
 use crate::cli::io;
@@ -115,9 +116,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let snapshot = if let Some(path) = matches.get_one::<PathBuf>("file") {
         let (name, bytes) = io::read(path, &io::SNAPSHOT_LIMITS)?;
         let (text, _) = documents::decode_any(&name, bytes)?;
-        session.sources.add(name, text)
+        let file = session.sources.add(name, text);
+        session.expect(file, &[InputKind::Snapshot, InputKind::CollectorScript, InputKind::ToolError]);
+        file
     } else {
-        live::read(matches, session, Query::Snapshot)?
+        live::read(matches, session, Query::Snapshot)?.0
     };
     let status = session.report_to_result(pipeline::status(&session.sources, snapshot, &ignored))?;
     session.has_failing_findings = status.health == Health::Problem;
@@ -129,7 +132,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Some("json") => output::status::json(&status),
         _ => output::status::text(&status, io::language(), colour_mode(io::stdout_is_terminal())),
     };
-    io::write_stdout(&report.replace(documents::is_byte_placeholder, "\u{fffd}"))
+    io::write_stdout(&report.replace(documents::is_byte_placeholder, "?"))
 }
 
 /// Returns the codes of the checks that `--ignore` names. Fails for a name that is not a check of `rmq status`.

@@ -23,7 +23,7 @@ Examples:
   {program} survives -f values.yaml --zone
   helm template mq ./chart | {program} survives -f -       manifests from any chart
 
-Exit codes: 0 producers can still send and no acknowledged message is lost; 1 producers cannot send or messages are lost; 2 the input is unreadable or insufficient.",
+Exit codes: 0 producers can still send and no acknowledged message is lost; 1 producers cannot send or a loss cannot be ruled out; 2 the input is unreadable or insufficient.",
     define,
     run,
     ..Subcommand::EMPTY
@@ -48,7 +48,7 @@ fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagno
         return inputs::load_values(matches, session);
     }
     for path in &files {
-        let file = inputs::read_manifests_and_warn(session, path)?;
+        let file = inputs::read_manifests_and_warn(session, path, inputs::CLUSTER_KINDS)?;
         session.inputs.push(Input::File(file));
     }
     inputs::load_values_or_manifests(&remaining_args, session)
@@ -78,7 +78,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     };
     let assessed_failures = session.report_to_result(report)?;
     let first_assessment = assessed_failures.first().map(|(_, assessment)| assessment);
-    session.has_failing_findings = !first_assessment.is_some_and(|assessment| assessment.outcome().is_survived());
+    session.has_failing_findings = !first_assessment.is_some_and(|assessment| assessment.is_survived());
     if string_arg(matches, "output") == Some("json") {
         return io::write_stdout(&first_assessment.map(output::survival::report_json).unwrap_or_default());
     }

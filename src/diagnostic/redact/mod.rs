@@ -69,9 +69,21 @@ pub enum TextKind {
 pub fn is_secret_name(name: &str) -> bool {
     let normalized = normalize_key_name(name);
     let last_segment = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
-    let has_secret_word = SECRET_WORDS.iter().any(|word| normalized.contains(word));
+    let has_secret_word =
+        SECRET_WORDS.iter().any(|word| normalized.contains(word)) || has_misspelt_password(&normalized);
     let is_exempt = || NON_SECRET_KEY_SUFFIXES.iter().any(|suffix| normalized.ends_with(suffix));
     SECRET_LAST_SEGMENTS.iter().any(|word| last_segment.eq_ignore_ascii_case(word)) || (has_secret_word && !is_exempt())
+}
+
+/// Returns true if a normalized key contains a word that is one edit away from `password`.
+fn has_misspelt_password(key: &str) -> bool {
+    const MAX_KEY_LENGTH: usize = 64;
+    // One edit leaves the start or the end of the word intact.
+    if key.len() > MAX_KEY_LENGTH || !(key.contains("pas") || key.contains("word")) {
+        return false;
+    }
+    let mut words = (0..key.len()).flat_map(|start| (7..=9).filter_map(move |length| key.get(start..start + length)));
+    words.any(|word| super::suggest::is_one_edit_away(word, "password"))
 }
 
 /// Returns true if a mapping under the key `name` only refers to a secret, and so need not be masked. An example is

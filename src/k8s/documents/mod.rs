@@ -22,12 +22,14 @@ pub use crd::is_crd;
 pub use edit::{CannotWrite, EditedDocument, rewrite};
 pub use encoding::{Encoding, decode, decode_any, is_byte_placeholder, searchable, utf8};
 pub use object::{Identity, Object, objects};
+pub(crate) use pasted::CleanedText;
 pub use pasted::add_pasted;
 #[cfg(feature = "cli")]
-pub(crate) use pasted::{CleanedText, terminal_output_errors};
+pub(crate) use pasted::terminal_output_errors;
 pub use prefilter::{can_pass_through, is_unrelated, may_contain_config_file};
 pub use resource_list::{
     File, ResourceList, file, is_internal_annotation, is_local_config, resource_list, resource_list_of, with_results,
 };
 pub(crate) use stream::is_manifest;
 pub use stream::{Document, is_empty, is_without_objects, split};
+pub(crate) use terminal::is_tool_error;

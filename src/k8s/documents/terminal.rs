@@ -115,12 +115,20 @@ pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLine
     terminal_lines
 }
 
+/// Returns true for an error message of kubectl or Helm.
+pub(crate) fn is_tool_error(line: &str) -> bool {
+    classify_line(line) == Some(TerminalLineKind::ErrorMessage)
+}
+
 /// Returns the kind of terminal output that a line is, or `None` if the line may be file content.
 fn classify_line(line: &str) -> Option<TerminalLineKind> {
     if line.starts_with([' ', '\t', '#', '-', '{', '"', '\'']) {
         return None;
     }
-    let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
+    // PowerShell puts the program's name before the first line of its stderr.
+    let output =
+        ["kubectl : ", "kubectl.exe : ", "helm : ", "helm.exe : "].iter().find_map(|name| line.strip_prefix(name));
+    let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| output.unwrap_or(line).starts_with(prefix));
     // A log message has at least three words, or contains a path or a digest. Settings such as `error: true` do not.
     let is_message = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
     if starts_with(&ERROR_LINE_PREFIXES) && is_message() {

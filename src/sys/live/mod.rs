@@ -24,8 +24,9 @@ pub const DEFAULT_TIMEOUT_SECONDS: u32 = 120;
 /// The size limit of kubectl's output, which is also that of a file with manifests or a snapshot.
 pub const MAX_OUTPUT_BYTES: usize = 64 << 20;
 
-/// The kinds without which `plan` cannot compare a cluster.
-pub const REQUIRED_KINDS: &str = "all,configmap,pvc,pdb,networkpolicy";
+/// The kinds of a cluster's own objects. They are named, because `all` also includes custom resources.
+pub const REQUIRED_KINDS: &str = "statefulsets,deployments,replicasets,daemonsets,jobs,cronjobs,pods,services,configmaps,\
+    persistentvolumeclaims,poddisruptionbudgets,horizontalpodautoscalers,networkpolicies.networking.k8s.io";
 
 /// What to read from the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,7 +70,7 @@ pub type Response = Result<Fetched, Failure>;
 pub struct Fetched {
     /// A snapshot, or multi-document YAML.
     pub text: String,
-    /// The optional kinds that the user may not list.
+    /// The kinds that the user may not list.
     pub denied_kinds: Vec<String>,
 }
 

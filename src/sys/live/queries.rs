@@ -31,25 +31,40 @@ pub fn fetch(request: &Request, collector: fn() -> String) -> Response {
 }
 
 fn fetch_objects(request: &Request) -> Response {
-    let mut fetched = Fetched { text: get_yaml(request, REQUIRED_KINDS, None)?, denied_kinds: Vec::new() };
-    for (kind, selector) in OPTIONAL_KINDS {
-        match get_yaml(request, kind, selector) {
-            Ok(list) => fetched.text.extend(["---\n", &list]),
-            Err(Failure::Denied(_)) => fetched.denied_kinds.push(kind.to_owned()),
-            Err(Failure::Failed(_, stderr)) if stderr.contains("doesn't have a resource type") => {}
-            Err(failure) => return Err(failure),
-        }
-        if fetched.text.len() > MAX_OUTPUT_BYTES {
-            return Err(Failure::TooLarge);
-        }
+    let mut fetched = Fetched { text: String::new(), denied_kinds: Vec::new() };
+    for (kinds, selector) in [(REQUIRED_KINDS, None)].into_iter().chain(OPTIONAL_KINDS) {
+        fetch_kinds(request, kinds, selector, &mut fetched)?;
     }
     Ok(fetched)
+}
+
+/// Appends the objects of `kinds`. If access is denied, asks for each kind separately, to keep the permitted ones.
+fn fetch_kinds(request: &Request, kinds: &str, selector: Option<&str>, fetched: &mut Fetched) -> Result<(), Failure> {
+    match get_yaml(request, kinds, selector) {
+        Ok(list) => fetched.text.extend([if fetched.text.is_empty() { "" } else { "---\n" }, &list]),
+        Err(Failure::Denied(_)) if kinds.contains(',') => {
+            for kind in kinds.split(',') {
+                fetch_kinds(request, kind, selector, fetched)?;
+            }
+        }
+        // Without the brokers, there is nothing to compare.
+        Err(Failure::Denied(_)) if kinds != "statefulsets" => fetched.denied_kinds.push(kinds.to_owned()),
+        Err(Failure::Failed(_, stderr))
+            if kinds != REQUIRED_KINDS && stderr.contains("doesn't have a resource type") => {}
+        Err(failure) => return Err(failure),
+    }
+    if fetched.text.len() > MAX_OUTPUT_BYTES { Err(Failure::TooLarge) } else { Ok(()) }
 }
 
 fn get_yaml(request: &Request, kinds: &str, selector: Option<&str>) -> Result<String, Failure> {
     let mut args = vec![kinds, "-o", "yaml", "--show-managed-fields"];
     args.extend(selector);
-    kubectl::run(request, "get", &args, String::new())
+    let list = kubectl::run(request, "get", &args, String::new())?;
+    // A proxy or a wrapper script can answer with a login page, or with nothing.
+    if !list.lines().any(|line| line.starts_with("apiVersion:")) {
+        return Err(Failure::Failed("get".to_owned(), format!("{kinds}: the output is not a list of objects")));
+    }
+    Ok(list)
 }
 
 /// Returns the name of a running toolbox Pod of the requested cluster.

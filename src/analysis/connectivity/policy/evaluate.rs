@@ -5,13 +5,14 @@
 
 use std::borrow::Cow;
 
-use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort};
+use super::sources::Sources;
+use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort, selects_components};
 use crate::analysis::discovery::server::Server;
 use crate::analysis::discovery::{Container, Expression, Labels, Selector};
 use crate::clients::connectivity::AllowedSource;
 use crate::k8s::documents::Identity;
 
-const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
+pub(super) const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// The properties of a Pod that NetworkPolicies match on.
 pub(in crate::analysis::connectivity) struct Pod<'a> {
@@ -164,6 +165,42 @@ impl Policies {
         if self.all.iter().any(may_allow_client) { Decision::Unknown(policy) } else { Decision::Denied(policy) }
     }
 
+    /// Returns whom the standard policies admit to a TCP port of a Pod, apart from RocketMQ's own Pods; `None` if that
+    /// is unknown.
+    pub(super) fn admitted_sources(&self, pod: &Pod<'_>, port: Option<u16>) -> Option<Sources<'_>> {
+        let request = Request { pod, peer: Peer::External, port, is_ingress: true };
+        let (mut sources, mut is_isolated) = (Sources::default(), false);
+        for policy in self.candidate_policies(pod.namespace, &pod.labels) {
+            self.spend_comparisons(comparison_cost(&policy.selector)).then_some(())?;
+            let Some(rules) =
+                policy.ingress.as_ref().filter(|_| policy.is_standard && policy.selector.matches(&pod.labels))
+            else {
+                continue;
+            };
+            is_isolated = true;
+            for rule in rules {
+                self.spend_comparisons(1 + rule.ports.len()).then_some(())?;
+                match rule.ports.iter().map(|port| port_matches(port, &request)).max().unwrap_or(Match::Yes) {
+                    Match::No => {}
+                    Match::Yes => add_peers(rule, &mut sources)?,
+                    Match::Maybe | Match::Some => return None,
+                }
+            }
+        }
+        Some(if sources.is_everyone || !is_isolated {
+            Sources { is_everyone: true, ..Sources::default() }
+        } else {
+            sources
+        })
+    }
+
+    pub(super) fn has_third_party_policy_for(&self, pod: &Pod<'_>) -> bool {
+        self.candidate_policies(pod.namespace, &pod.labels).any(|policy| {
+            !self.spend_comparisons(comparison_cost(&policy.selector))
+                || (!policy.is_standard && policy.selector.matches(&pod.labels))
+        })
+    }
+
     /// Decides a request from the policies that select its Pod. The connection is allowed if no policy isolates the
     /// Pod, or if a rule matches fully. A third-party policy that selects the Pod makes the result `Unknown`.
     fn decide(&self, request: &Request<'_>) -> Decision<'_> {
@@ -299,6 +336,22 @@ impl Policies {
         let best_possible = if by_name == *selector { Match::Yes } else { Match::Maybe };
         Match::from(by_name.matches(&labels)).min(best_possible)
     }
+}
+
+/// Adds the peers of a rule to `sources`. Returns `None` if a peer is invalid.
+fn add_peers<'a>(rule: &'a Rule, sources: &mut Sources<'a>) -> Option<()> {
+    sources.is_everyone |= rule.peers.is_empty();
+    for peer in &rule.peers {
+        match peer {
+            RulePeer::Pods { namespaces: None, pods: None } => return None,
+            // Helm overwrites the label by which `Components` is recognised.
+            RulePeer::Pods { namespaces: None, pods: Some(pods) } if selects_components(pods) => {}
+            RulePeer::Components(_) => {}
+            RulePeer::Pods { namespaces, pods } => sources.pods.extend([(namespaces.as_ref(), pods.as_ref())]),
+            RulePeer::IpBlock { cidr, except } => sources.blocks.extend([(cidr.as_str(), except.as_slice())]),
+        }
+    }
+    Some(())
 }
 
 /// Matches the protocol and destination port of a connection against one entry of a rule's `ports` list.

@@ -1,10 +1,13 @@
 //! The NetworkPolicies in the manifests, parsed and indexed by the Pods that they select.
 
+mod compare;
 mod evaluate;
+mod sources;
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
+pub(crate) use compare::{AccessChange, compare_access};
 pub(super) use evaluate::{Decision, Peer, Pod};
 
 use crate::analysis::discovery::{Labels, Selector, is_rendered_by_rmq};
@@ -77,6 +80,12 @@ const THIRD_PARTY_POLICY_KINDS: [(&str, &[&str]); 6] = [
     ("policy.networking.k8s.io", &["AdminNetworkPolicy", "BaselineAdminNetworkPolicy", "ClusterNetworkPolicy"]),
     ("security.istio.io", &["AuthorizationPolicy"]),
 ];
+
+/// Returns true for a NetworkPolicy, or a policy of a network plugin or a service mesh.
+pub(crate) fn is_network_policy(identity: &Identity) -> bool {
+    identity.is_kind("networking.k8s.io", "NetworkPolicy")
+        || THIRD_PARTY_POLICY_KINDS.iter().any(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))
+}
 
 impl Policies {
     /// Reads the policies in the manifests. The limit on comparisons grows with the number of servers.
@@ -171,10 +180,7 @@ impl Policy {
                 is_standard: true,
             });
         }
-        let is_third_party_policy = THIRD_PARTY_POLICY_KINDS
-            .iter()
-            .any(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)));
-        if !is_third_party_policy {
+        if !is_network_policy(identity) {
             return None;
         }
         // Drop the labels that Cilium matches on but Pods do not carry. An unreadable selector may select any Pod.
@@ -204,15 +210,14 @@ impl RulePeer {
             return Self::IpBlock { cidr, except };
         }
         match (selector("namespaceSelector"), selector("podSelector")) {
-            (None, Some(pods))
-                if is_rendered_by_rmq(policy)
-                    && pods.labels.get("app.kubernetes.io/name").is_some_and(|name| name == "rocketmq") =>
-            {
-                Self::Components(pods)
-            }
+            (None, Some(pods)) if is_rendered_by_rmq(policy) && selects_components(&pods) => Self::Components(pods),
             (namespaces, pods) => Self::Pods { namespaces, pods },
         }
     }
+}
+
+fn selects_components(pods: &Selector) -> bool {
+    pods.labels.get("app.kubernetes.io/name").is_some_and(|name| name == "rocketmq")
 }
 
 impl RulePort {

@@ -185,7 +185,7 @@ fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
             unknown(msg!("a timer message is lost if both its delay and the roll window exceed the retention"))
         }
         "timerEnableRetryUntilSuccess" => setting.harmful_if_disabled(
-            Severity::Restart,
+            Severity::Loss,
             msg!(
                 "Durability is reduced: timer messages that become due while the disk is full or stalled are discarded"
             ),
@@ -243,14 +243,14 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
             Verdict::Harmless("durability increases, and so does send latency")
         }
         ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
-            harmful(Severity::Restart, reduced_durability())
+            harmful(Severity::Loss, reduced_durability())
         }
         ("transientStorePoolEnable" | "enableAutoInSyncReplicas", _) if setting.is_enabled() => {
-            harmful(Severity::Restart, reduced_durability())
+            harmful(Severity::Loss, reduced_durability())
         }
-        ("allAckInSyncStateSet", _) if !setting.is_enabled() => harmful(Severity::Restart, reduced_durability()),
+        ("allAckInSyncStateSet", _) if !setting.is_enabled() => harmful(Severity::Loss, reduced_durability()),
         ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_increased() => {
-            setting.harmful_if_lowered(Severity::Restart, |_, _| reduced_durability())
+            setting.harmful_if_lowered(Severity::Loss, |_, _| reduced_durability())
         }
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {

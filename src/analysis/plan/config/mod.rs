@@ -308,6 +308,12 @@ fn assess_file_by_type(pair: &ObjectPair<'_>, name: &str, change: &Change<'_>) -
         Verdict::Harmless("it only configures logging")
     } else if is_toggled_acl_file(pair, name) || access::covers_file(pair, name, change) {
         Verdict::Covered
+    } else if pair.is_rendered_by_rmq()
+        && name == "users.yml"
+        && change.is_addition()
+        && !pair.comparison.enforces_acl()
+    {
+        Verdict::Harmless("the brokers do not enforce ACL yet")
     } else if is_coordinator_script(pair, name) && change.is_addition() {
         Verdict::Harmless("only new Pods run the script")
     } else if let Some(old_acl) = change.old.as_str().and_then(acl::parse_acl_file)

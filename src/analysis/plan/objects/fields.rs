@@ -6,7 +6,7 @@ use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use crate::analysis::plan::{Severity, autoscaling, config, security};
+use crate::analysis::plan::{Severity, autoscaling, config, exposure};
 use crate::diagnostic::msg;
 
 /// Records the verdicts on one changed field of an object. A changed file in a ConfigMap can have several verdicts.
@@ -54,9 +54,7 @@ fn assess_field(
         (_, ["spec", ..]) if autoscaling::is_proxy_autoscaler(&pair.new) => autoscaling::assess_added_or_changed(),
         ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
-        ("NetworkPolicy", ["spec", ..]) => {
-            security::assess_client_list(pair).unwrap_or_else(|| lifecycle::assess_network_policy(pair.comparison))
-        }
+        ("NetworkPolicy", ["spec", ..]) => exposure::assess_changed(pair),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
             Severity::Small,
             msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),

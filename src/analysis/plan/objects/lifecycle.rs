@@ -1,17 +1,14 @@
 //! Assesses objects that are added or removed.
 
 use super::{budget, service};
-use crate::analysis::plan::analysis::ClientReachability;
 use crate::analysis::plan::collector::{EffectCollector, Rank};
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
-use crate::analysis::plan::json::{self, Lookup};
-use crate::analysis::plan::related::selected_workloads;
+use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
-use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, side, topics};
+use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, exposure, side, topics};
 use crate::diagnostic::msg;
-use crate::k8s::documents::Identity;
 
 /// Returns true for a `PodMonitor`, `ServiceMonitor` or `PrometheusRule`, or a ConfigMap with a Grafana dashboard.
 pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
@@ -45,10 +42,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
         }
         "PodDisruptionBudget" => budget::assess(new),
-        "NetworkPolicy" if repeats_policy_for_new_group(comparison, new) => {
-            Verdict::Harmless("the new broker group admits the same clients as the first group")
-        }
-        "NetworkPolicy" => assess_network_policy(comparison),
+        "NetworkPolicy" => exposure::assess_added(comparison, new),
         "ServiceAccount" => {
             harmless_if(new.value.at("imagePullSecrets").is_null(), "a ServiceAccount alone grants no permissions")
         }
@@ -74,35 +68,6 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
 /// Returns `Secret NAME` for the Secret that a cert-manager `Certificate` writes.
 fn certificate_secret_label(certificate: &ObjectVersion<'_>) -> String {
     side::label("Secret", certificate.value.text("spec.secretName").unwrap_or(""))
-}
-
-/// Returns true if a NetworkPolicy selects no old Pod, and differs from the first broker group's only in the group.
-/// Policies are additive, so every other policy must treat the groups alike.
-fn repeats_policy_for_new_group(comparison: &Comparison<'_>, policy: &ObjectVersion<'_>) -> bool {
-    let Some((first_name, group)) = policy.object.identity.name.rsplit_once("-g") else { return false };
-    let identity = Identity { name: first_name.to_owned(), ..policy.object.identity.clone() };
-    let Some(first) = comparison.new.find_matching_object(&identity) else { return false };
-    let [first_label, label] = ["0", group].map(|group| format!(r#""rmq.dev/group":"{group}""#));
-    let spec = policy.value.at("spec").to_string();
-    let selector = json::parse_selector(policy.value.at("spec.podSelector"));
-    spec.contains(&label)
-        && !comparison.new.references().has_group_specific_policy
-        && first.value().at("spec").to_string().replace(&first_label, &label) == spec
-        && selected_workloads(comparison.old, policy.object, &selector).next().is_none()
-}
-
-/// Assesses a changed NetworkPolicy by evaluating all new policies together against the required connections.
-pub(super) fn assess_network_policy(comparison: &Comparison<'_>) -> Verdict {
-    let (old, new) = (&comparison.old.analysis, &comparison.new.analysis);
-    let is_unchanged = |access: &ClientReachability| {
-        let before = old.access.iter().find(|before| before.position == access.position);
-        !access.is_uncertain && before.is_some_and(|before| before.verdict == access.verdict)
-    };
-    if new.blocked.is_empty() && !new.access.is_empty() && new.access.iter().all(is_unchanged) {
-        Verdict::Harmless("the policies allow every connection that clients and servers need")
-    } else {
-        unknown(msg!("the effect depends on where your clients run; see `rmq addresses --from`"))
-    }
 }
 
 /// Records the effect of an object that the new manifests no longer contain.
@@ -163,9 +128,7 @@ fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Optio
         {
             (Severity::Stop, msg!("Pods cannot restart if this object is pruned: they still reference it"))
         }
-        "NetworkPolicy" => {
-            (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer block or allow any traffic"))
-        }
+        "NetworkPolicy" => return exposure::assess_removed(comparison, old),
         "PodDisruptionBudget" if budget::still_selects_pods(comparison, old) => (
             Severity::Behind,
             msg!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),

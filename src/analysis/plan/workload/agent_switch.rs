@@ -68,7 +68,8 @@ fn assess_disabled(context: &Context<'_>) -> Verdict {
     }
     let [_, version] = context.pair.versions();
     let group = context.pair.new.side.analysis.group_of_pod(context.new, &context.new.pod_name(0));
-    let mut consequences = if group.is_none_or(|(_, group)| group.has_failover()) {
+    let has_failover = group.is_none_or(|(_, group)| group.has_failover());
+    let mut consequences = if has_failover {
         msg!(
             "{}; {}",
             msg!("a failover can lose acknowledged messages and retries"),
@@ -81,5 +82,8 @@ fn assess_disabled(context: &Context<'_>) -> Verdict {
         let offsets = msg!("replicas get no consumer offsets, so consumers can receive all messages again");
         consequences = msg!("{}; {}", consequences, offsets);
     }
-    harmful(Severity::Restart, msg!("Without the agent, {} (RMQ417)", consequences))
+    harmful(
+        if has_failover { Severity::Loss } else { Severity::Restart },
+        msg!("Without the agent, {} (RMQ417)", consequences),
+    )
 }

@@ -1,4 +1,4 @@
-//! Checks that the Nodes in the input can run the new Pods of a workload.
+//! Checks that the Nodes and PVCs in the input can run the new Pods of a workload.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,37 @@ use crate::analysis::discovery::{Selector, Workload, includes};
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::{Lookup, milli, parse_labels, parse_selector};
-use crate::analysis::plan::quota::pod_amount;
 use crate::analysis::plan::state::{LiveNode, RESOURCES, Status};
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
 use crate::diagnostic::{Message, msg};
+use crate::k8s::admission::Pod;
 
-/// Returns a verdict if a new or restarted Pod can stay Pending. Returns `None` if the input has no Nodes.
+const CLAIM: &str = "PersistentVolumeClaim";
+
+/// Returns a verdict if a new or restarted Pod can stay Pending.
 pub(super) fn assess(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
+    assess_claims(comparison, resource).or_else(|| assess_nodes(comparison, resource))
+}
+
+/// Returns `None` unless the live objects list PVCs, and the Pod mounts one that is neither there nor applied.
+fn assess_claims(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
+    let (old, namespace) = (comparison.old, resource.object.identity.namespace.as_ref());
+    if !old.is_live || !old.kinds.contains(CLAIM) {
+        return None;
+    }
+    let volumes = resource.value.pod_spec().items("volumes");
+    let templates = resource.value.items("spec.volumeClaimTemplates");
+    // A claim template replaces the volume with its name.
+    let missing = volumes
+        .iter()
+        .filter(|volume| !templates.iter().any(|template| template.at("metadata.name") == volume.at("name")))
+        .filter_map(|volume| volume.text("persistentVolumeClaim.claimName"))
+        .find(|name| !old.status.has_claim(namespace, name) && !comparison.new.has_object(CLAIM, name))?;
+    Some(harmful(Severity::Stop, msg!("The rollout stalls with a Pending Pod: its PVC `{}` does not exist", missing)))
+}
+
+/// Returns `None` if the input has no Nodes.
+fn assess_nodes(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
     let (status, workload) = (&comparison.old.status, resource.workload()?);
     let live =
         comparison.old.find_matching_object(&workload.identity).and_then(|object| comparison.old.workload(object));
@@ -52,7 +76,8 @@ pub(super) fn assess(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) 
 
 /// Returns the nodes that cannot run `pod`, each with the cause. The Pods of `replaced` release their resources.
 fn unfit_nodes<'a>(status: &'a Status, pod: &Value, replaced: Option<&Workload>) -> BTreeMap<&'a str, Message> {
-    let requests = RESOURCES.map(|resource| pod_amount(pod, "requests", resource));
+    let amounts = Pod::new(pod);
+    let requests = RESOURCES.map(|resource| amounts.request(resource));
     let required_labels = parse_labels(pod.at("nodeSelector"));
     let terms = affinity_terms(pod);
     let mut released = BTreeMap::new();

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use crate::analysis::load::input_kind::InputKind;
 use crate::clients::coredns::Strategy;
 use crate::clients::coredns::merge::MergeAction;
 use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
@@ -77,6 +78,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let release = RequestedRelease { name, ..inputs::requested_release(matches, session) };
     let (file, corefile, encoding) = inputs::read_with_encoding(&path)?;
     let source = session.sources.add(file.clone(), corefile);
+    session.expect(source, &[InputKind::Corefile, InputKind::Manifests]);
     let action = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
         (true, _) => Some(MergeAction::Remove),
         // NodeLocal DNSCache forwards the broker names to CoreDNS.

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::lint::{self, SkippedFile};
+use crate::analysis::load::input_kind::InputKind;
 use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
@@ -18,6 +19,8 @@ use super::{Subcommand, flags, inputs, paths, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use summary::{LintCounts, SkippedPaths};
+
+const LINTED_KINDS: &[InputKind] = &[InputKind::Values, InputKind::Manifests, InputKind::Config, InputKind::AclFile];
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "lint",
@@ -72,7 +75,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         if !inputs::is_stdin(path) && io::is_directory(path) {
             results.extend(directory::lint(session, path, &mut skipped)?);
         } else {
-            let (file, notices) = inputs::read_manifests(session, path)?;
+            let (file, notices) = inputs::read_manifests(session, path, LINTED_KINDS)?;
             explicit_files.push(file);
             // Drop the notices of a file that will be skipped, such as a Helm template.
             if SkippedFile::classify(session.sources.text(file), None).is_none() {

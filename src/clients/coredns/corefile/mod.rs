@@ -74,7 +74,7 @@ impl Corefile {
     ///
     /// The first error that would prevent CoreDNS from starting.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
-        let mut corefile = parser::parse(text)?;
+        let mut corefile = parser::parse(text).map_err(|error| carriage_return_error(text).unwrap_or(error))?;
         for block in &mut corefile.blocks {
             let key_result = block.keys.iter_mut().try_for_each(Key::parse_token);
             // A `//` comment is parsed as an invalid key, so report the comment as the cause.
@@ -82,6 +82,13 @@ impl Corefile {
         }
         Ok(corefile)
     }
+}
+
+/// Returns an error if the lines end with CR alone, so that CoreDNS reads them as one.
+fn carriage_return_error(text: &str) -> Option<ParseError> {
+    let at = text.trim_end().find('\r').filter(|_| !text.trim_end().contains('\n'))?;
+    let message = "the lines end with CR alone, so CoreDNS reads the file as one line";
+    Some(ParseError::new(Span::new(at, at), message, "save the file with LF line ends"))
 }
 
 /// Finds the first `{` that ends a line and has no space before it, as in `.:53{`, and returns an error for it. CoreDNS

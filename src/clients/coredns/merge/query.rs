@@ -102,6 +102,10 @@ impl<'a> Resolver<'a> {
         self.plugins.iter().filter(move |plugin| plugin.directive.name == name)
     }
 
+    pub(super) fn serves_cluster_domain(&self, domain: &str) -> bool {
+        self.all("kubernetes").any(|kubernetes| kubernetes.serves(0, &lowercase_fqdn(&format!("svc.{domain}"))))
+    }
+
     /// Succeeds if the query reaches the record's `hosts` entry, or is rewritten to its Service and answered.
     pub(super) fn resolve(&self, record: &Record) -> Result<(), Obstacle<'a>> {
         let (asked, service) = (lowercase_fqdn(&record.name), lowercase_fqdn(&record.service));

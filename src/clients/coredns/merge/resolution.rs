@@ -36,7 +36,15 @@ pub(super) fn check(context: &MergeContext<'_>, merged: &str) -> Diagnostics {
         };
         let shift = if range.start >= inserted_at { merged.len() - context.text.len() } else { 0 };
         let span = Span::new(range.start.saturating_sub(shift), range.end.saturating_sub(shift));
-        let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).help(HELP);
+        let mut warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).help(HELP);
+        if directive.name == "kubernetes" && !resolver.serves_cluster_domain(&context.access.cluster_domain) {
+            let note = msg!(
+                "it does not serve `{}`, so the addresses in the manifests do not resolve either",
+                context.access.cluster_domain
+            );
+            warning =
+                warning.note(note).help("set `dns.clusterDomain` to the zone of this directive, and render again");
+        }
         diagnostics.push(context.source_map.locate_diagnostic(span, warning));
     }
     if checked < context.records.len() {

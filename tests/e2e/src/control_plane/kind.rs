@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
-const KINDS: [(&str, &str, bool); 29] = [
+const KINDS: [(&str, &str, bool); 30] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
     ("Deployment", "deployments", true),
@@ -18,6 +18,7 @@ const KINDS: [(&str, &str, bool); 29] = [
     ("Ingress", "ingresses", true),
     ("Job", "jobs", true),
     ("Lease", "leases", true),
+    ("LimitRange", "limitranges", true),
     ("Namespace", "namespaces", false),
     ("NetworkPolicy", "networkpolicies", true),
     ("Node", "nodes", false),

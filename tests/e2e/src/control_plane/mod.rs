@@ -29,7 +29,7 @@ pub const ADMIN_TOKEN: &str = "e2e";
 const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
 
 /// The controllers to enable in kube-controller-manager. The others are unneeded and would waste CPU.
-const ENABLED_CONTROLLERS: [&str; 17] = [
+const ENABLED_CONTROLLERS: [&str; 18] = [
     "deployment-controller",
     "disruption-controller",
     "endpointslice-controller",
@@ -42,6 +42,7 @@ const ENABLED_CONTROLLERS: [&str; 17] = [
     "persistentvolumeclaim-protection-controller",
     "pod-garbage-collector-controller",
     "replicaset-controller",
+    "resourcequota-controller",
     "root-ca-certificate-publisher-controller",
     "serviceaccount-controller",
     "statefulset-controller",
@@ -247,7 +248,9 @@ fn start_controller_manager(
     let mut command = Command::new(bin_dir.join("kube-controller-manager"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
     command.arg(format!("--controllers={}", ENABLED_CONTROLLERS.join(",")));
-    // Only simulated nodes get overrides. With real nodes, the controller manager keeps its default settings.
+    // The scenario `admission` rolls out many workloads at once.
+    command.args(["--kube-api-qps=100", "--kube-api-burst=100"]);
+    // With real nodes, the controller manager keeps its default timing.
     if node_mode == NodeMode::Simulated {
         // Mark a node unreachable after 12 s instead of the default 50 s, so that the tests run faster.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);

@@ -8,21 +8,26 @@ use crate::process::EXIT_SUCCESS;
 
 const STATUS_PIPELINE: &str =
     "rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh | rmq status - -o json";
-const PLAN_PIPELINE: &str =
-    "kubectl get all,configmap,pvc,pdb,networkpolicy,nodes -o yaml --show-managed-fields | rmq plan - new.yaml";
+const PLAN_PIPELINE: &str = "kubectl get all,configmap,pvc,pdb,networkpolicy,quota,limits,nodes -o yaml --show-managed-fields | rmq plan - new.yaml";
 
-/// Writes the kubeconfig `viewer`, for a user who can read the namespace except for its Secrets, and cannot `exec`.
-const CREATE_VIEWER: &str = r#"set -e
-kubectl create role viewer --verb=get,list --resource=po,rc,svc,ds,deploy,rs,sts,hpa,cj,jobs,cm,pvc,pdb,netpol
-kubectl create rolebinding viewer --role=viewer --user=viewer
-kubectl config view --flatten > viewer
-kubectl --kubeconfig viewer config set "users.$(kubectl config view --minify -o jsonpath='{.users[0].name}').act-as" viewer
+/// Writes a kubeconfig for each of three users. `viewer` and `operator` have exactly the Roles of the manual.
+const CREATE_USERS: &str = r#"set -e
+kubectl apply -f roles.yaml
+kubectl create role partial --verb=list --resource=sts,deploy,svc,cm,po,pvc,pdb,netpol
+for binding in viewer=rmq-plan operator=rmq-status partial=partial; do
+  user=${binding%=*}
+  kubectl create rolebinding "$user" --role="${binding#*=}" --user="$user"
+  kubectl config view --flatten > "$user"
+  kubectl --kubeconfig "$user" config set "users.$(kubectl config view --minify -o jsonpath='{.users[0].name}').act-as" "$user"
+done
 "#;
 
 /// Each case is the arguments, the exit code, and a part of stderr.
-const ACCESS_CASES: [(&str, i32, &str); 5] = [
+const ACCESS_CASES: [(&str, i32, &str); 7] = [
     ("status --live --kubeconfig viewer", 2, "denied access"),
-    ("plan --live --kubeconfig viewer new.yaml", 0, "you may not list nodes"),
+    ("status --live --kubeconfig operator", 0, "Healthy"),
+    ("plan --live --kubeconfig viewer new.yaml --fail-on-unknown", 0, "you may not list nodes, persistentvolumes, so"),
+    ("plan --live --kubeconfig partial new.yaml --fail-on-unknown", 1, "the checks that need resourcequotas"),
     ("plan --live --kubeconfig viewer -n kube-system new.yaml", 2, "denied access"),
     ("plan --live -n kube-system new.yaml", 2, "the namespace has no cluster"),
     ("status --live --context absent", 2, "absent"),
@@ -34,7 +39,8 @@ pub(super) fn check(shell: &Shell) -> Result<()> {
     create_symlink(&launcher, &shell.dir.join("kubectl-rmq"))?;
     let plugin = "PATH=$PWD:$PATH kubectl rmq";
     ensure!(shell.run(&format!("{plugin} version"), EXIT_SUCCESS)?.contains("WebAssembly"), "kubectl runs no launcher");
-    shell.run(CREATE_VIEWER, EXIT_SUCCESS)?;
+    std::fs::write(shell.dir.join("roles.yaml"), shell.read_code_block("docs/commands.md", "step: roles")?)?;
+    shell.run(CREATE_USERS, EXIT_SUCCESS)?;
     std::fs::write(shell.dir.join("new.yaml"), "broker: {config: {fileReservedTime: 96}}")?;
     let expected_status = stable_fields(&shell.run(STATUS_PIPELINE, EXIT_SUCCESS)?)?;
     let expected_plan = shell.run(PLAN_PIPELINE, EXIT_SUCCESS)?;

@@ -147,6 +147,7 @@ pub const ALL: &[&Scenario] = &[
     &apply::ALL_EXAMPLES_SCENARIO,
     &plan::SCENARIO,
     &lint::SCENARIO,
+    &deployments::admission::SCENARIO,
     &helm::SCENARIO,
     &boot::SCENARIO,
     &leader_killed::SCENARIO,

@@ -1,88 +1,70 @@
-//! A container without a request or limit that its namespace's `ResourceQuota` counts.
-//!
-//! Sources:
-//! - Kubernetes documentation, "Resource Quotas" and "Limit Ranges".
+//! A Pod or PVC that the `ResourceQuota` or `LimitRange` of its namespace rejects, however little is in use.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+
+use serde_json::Value;
 
 use super::{Check, LintContext, Rule};
 use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::k8s::admission::Admission;
 use crate::k8s::view::PodSpec;
 use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 125, name: "quota-rejects-pod" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_quotas)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_admission)], suppresses: &[] };
 
-/// The fields of `resources` that a quota can require, as (section, resource).
-const AMOUNTS: [(&str, &str); 4] =
-    [("requests", "cpu"), ("requests", "memory"), ("limits", "cpu"), ("limits", "memory")];
-
-fn check_quotas(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let required = required_amounts(context);
-    if required.is_empty() {
-        return;
+fn check_admission(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut policies = Vec::new();
+    for object in context.objects() {
+        if object.identity.is_kind("", "ResourceQuota") || object.identity.is_kind("", "LimitRange") {
+            policies.push((object.identity.namespace.clone(), to_json(object.node)));
+        }
+    }
+    let mut by_namespace: BTreeMap<&Option<String>, Admission<'_>> = BTreeMap::new();
+    for (namespace, policy) in &policies {
+        by_namespace.entry(namespace).or_default().add(policy);
     }
     for object in context.objects() {
-        let amounts = required.get(&object.identity.namespace).or_else(|| required.get(&None));
-        let (Some(amounts), Some((_, pod))) = (amounts, PodSpec::find(object.node)) else { continue };
-        for container in pod.node().items("initContainers").iter().chain(pod.node().items("containers")) {
-            // A request defaults to the limit.
-            let is_set =
-                |section, name| container.get("resources").is_some_and(|set| has_any(set, &[section, "limits"], name));
-            let missing: Vec<String> = amounts
-                .iter()
-                .filter(|(section, name)| !is_set(*section, *name))
-                .map(|(section, name)| format!("{section}.{name}"))
-                .collect();
-            if !missing.is_empty() {
-                let message =
-                    msg!("a ResourceQuota rejects this Pod: the container does not set {}", missing.join(", "));
-                let help = "add a LimitRange, or set them; values have `resources`, `broker.coordinator.resources` and `initResources`";
-                findings.push(
-                    Diagnostic::warning(CODE, message)
-                        .at(container.get("name").and_then(|name| name.location))
-                        .help(help),
-                );
+        let Some(admission) = by_namespace.get(&object.identity.namespace).or_else(|| by_namespace.get(&None)) else {
+            continue;
+        };
+        if let Some((_, pod)) = PodSpec::find(object.node) {
+            check_pod(admission, pod, findings);
+        }
+        let templates = object.node.get("spec").map_or(&[][..], |spec| spec.items("volumeClaimTemplates"));
+        let own = object.identity.is_kind("", "PersistentVolumeClaim").then_some(object.node);
+        for claim in templates.iter().chain(own) {
+            for violation in admission.check_claim(&to_json(claim)) {
+                let finding = Diagnostic::warning(CODE, msg!("a LimitRange rejects this PVC: {}", violation.reason));
+                let name = claim.get("metadata").and_then(|metadata| metadata.get("name"));
+                findings
+                    .push(finding.at(name.and_then(|name| name.location)).help("change the size or the LimitRange"));
             }
         }
     }
 }
 
-/// Returns the amounts that a quota counts and no `LimitRange` supplies, by namespace. Ignores scoped quotas.
-fn required_amounts(context: &LintContext<'_>) -> BTreeMap<Option<String>, BTreeSet<(&'static str, &'static str)>> {
-    let (mut required, mut supplied) = (BTreeMap::<_, BTreeSet<_>>::new(), Vec::new());
-    for object in context.objects() {
-        let Some(spec) = object.node.get("spec") else { continue };
-        let is_quota =
-            object.identity.is_kind("", "ResourceQuota") && spec.get("scopes").or(spec.get("scopeSelector")).is_none();
-        let ranges = if object.identity.is_kind("", "LimitRange") { spec.items("limits") } else { &[] };
-        for (section, name) in AMOUNTS {
-            let is_request = section == "requests";
-            if is_quota
-                && (has_any(spec, &["hard"], &format!("{section}.{name}"))
-                    || (is_request && has_any(spec, &["hard"], name)))
-            {
-                required.entry(object.identity.namespace.clone()).or_default().insert((section, name));
-            }
-            let sources: &[&str] =
-                if is_request { &["default", "max", "defaultRequest", "min"] } else { &["default", "max"] };
-            if ranges.iter().any(|range| {
-                range.get("type").and_then(Node::as_str) == Some("Container") && has_any(range, sources, name)
-            }) {
-                supplied.push((object.identity.namespace.clone(), (section, name)));
-            }
-        }
+fn check_pod(admission: &Admission<'_>, pod: PodSpec<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut locations = BTreeMap::new();
+    locations.extend(
+        pod.all_containers().filter_map(|container| Some((container.name()?, container.get("name")?.location))),
+    );
+    let first_location = locations.values().next().copied();
+    for violation in admission.admit_pod(&to_json(pod.node())).1 {
+        let finding = if violation.is_certain {
+            Diagnostic::warning(CODE, msg!("a {} rejects this Pod: {}", violation.kind(), violation.reason))
+        } else {
+            Diagnostic::info(CODE, msg!("a {} may reject this Pod: {}", violation.kind(), violation.reason))
+        };
+        let location = violation.container.as_deref().and_then(|name| locations.get(name).copied());
+        let help =
+            "set the container's `resources`; values also have `broker.coordinator.resources` and `initResources`";
+        findings.push(finding.at(location.or(first_location).flatten()).help(help));
     }
-    for (namespace, amount) in supplied {
-        if let Some(amounts) = required.get_mut(&namespace) {
-            amounts.remove(&amount);
-        }
-    }
-    required
 }
 
-fn has_any(node: &Node, sections: &[&str], name: &str) -> bool {
-    sections.iter().any(|section| node.get(section).and_then(|amounts| amounts.get(name)).is_some())
+fn to_json(node: &Node) -> Value {
+    serde_json::to_value(node).unwrap_or(Value::Null)
 }

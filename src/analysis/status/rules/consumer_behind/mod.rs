@@ -3,7 +3,7 @@
 use crate::analysis::status::consumers::{self, OVERDUE_SECONDS};
 use crate::analysis::status::format::{duration, printable};
 use crate::analysis::status::outcome::Outcome;
-use crate::analysis::status::snapshot::{Client, ConsumerGroup};
+use crate::analysis::status::snapshot::{Client, ConsumerGroup, Flow};
 use crate::analysis::status::topology::Topology;
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
@@ -11,6 +11,12 @@ pub(super) const CODE: Code = Code { number: 811, name: "consumer-behind" };
 
 /// The age from which a backlog is a warning even if it shrinks.
 const FAR_BEHIND_SECONDS: u64 = 3600;
+
+/// A consumer group is keeping up only if its backlog drains within this time.
+const MAX_DRAIN_SECONDS: u64 = 3600;
+
+/// The least time between the two samples from which the collector takes the flow.
+const FLOW_SECONDS: u64 = 6;
 
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
@@ -31,8 +37,9 @@ fn check_backlog(topology: &Topology<'_>, group: &ConsumerGroup, outcome: &mut O
     let Some((seconds, queue)) = consumers::oldest(topology, &queues).filter(|(age, _)| *age >= OVERDUE_SECONDS) else {
         return outcome.pass();
     };
-    let is_shrinking = group.flow.map(|flow| flow.consumed > flow.produced.saturating_add(flow.retried));
-    let is_problem = seconds >= FAR_BEHIND_SECONDS || is_shrinking == Some(false);
+    let drain_seconds = group.flow.and_then(|flow| drain_seconds(group, flow));
+    let drains_too_slowly = group.flow.is_some() && drain_seconds.is_none_or(|seconds| seconds > MAX_DRAIN_SECONDS);
+    let is_problem = seconds >= FAR_BEHIND_SECONDS || drains_too_slowly;
     let severity = if is_problem { Severity::Warning } else { Severity::Info };
     let message =
         msg!("consumer group `{}` is {} behind in {}", printable(&group.name), duration(seconds), queue.describe());
@@ -44,11 +51,21 @@ fn check_backlog(topology: &Topology<'_>, group: &ConsumerGroup, outcome: &mut O
             flow.produced.saturating_add(flow.retried),
             flow.consumed
         ));
+        if let Some(seconds) = drain_seconds {
+            finding = finding.note(msg!("at this rate, the backlog drains in about {}", duration(seconds)));
+        }
     } else if !is_problem {
         let reason = msg!("the snapshot does not show whether these consumer groups are catching up");
         topology.record_missing(outcome, reason, &group.name);
     }
     if is_problem { outcome.report_consumer(&group.name, finding) } else { outcome.report(finding) }
+}
+
+/// Returns `None` if the backlog does not shrink.
+fn drain_seconds(group: &ConsumerGroup, flow: Flow) -> Option<u64> {
+    let surplus = u64::try_from(flow.consumed.saturating_sub(flow.produced).saturating_sub(flow.retried)).ok()?;
+    let listed = group.queues.iter().fold(0, |sum: i64, queue| sum.saturating_add(queue.lag));
+    u64::try_from(group.lag.unwrap_or(0).max(listed)).unwrap_or(0).saturating_mul(FLOW_SECONDS).checked_div(surplus)
 }
 
 fn check_broadcasting(topology: &Topology<'_>, group: &ConsumerGroup, clients: &[Client], outcome: &mut Outcome) {

@@ -69,7 +69,8 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
     let help = msg!("check the controller Pods and their nodes; do not delete their PVCs");
     let has_leader = responding().any(|peer| peer.is_leader == Some(true));
     let knows_of_leader = has_leader || responding().any(|peer| peer.leader.is_some());
-    if responding_count > 0 && !knows_of_leader {
+    let refusing_count = peers.iter().filter(|peer| topology.is_refusing(&peer.address)).count();
+    if !knows_of_leader && (responding_count > 0 || refusing_count * 2 >= peers.len()) {
         let message = msg!("the controllers have no leader: no new master can be elected");
         let finding = Diagnostic::error(CODE, message).note(counts).help(help);
         outcome.report(if silent.is_empty() {
@@ -77,7 +78,7 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
         } else {
             finding.note(msg!("no response from {}", silent_names()))
         });
-    } else if has_leader && !silent.is_empty() {
+    } else if refusing_count > 0 || (has_leader && !silent.is_empty()) {
         let message = msg!("not all controllers respond: failover needs a quorum of them");
         let finding = Diagnostic::warning(CODE, message).note(counts).note(msg!("no response from {}", silent_names()));
         outcome.report(finding.help(help));

@@ -105,7 +105,14 @@ fn compare_brokers(topology: &Topology<'_>, group: &Group<'_>, contradictions: &
         .sync_state
         .is_some_and(|state| state.master.as_ref() != Some(&master.address) || !state.in_sync.contains(&master.address))
     {
-        contradictions.push(msg!("`{}` acts as master, but the controllers do not list it as such", name));
+        let elected =
+            group.sync_state.and_then(|state| state.master.as_ref()).filter(|elected| **elected != master.address);
+        contradictions.push(match elected {
+            Some(elected) => {
+                msg!("`{}` acts as master, but the controllers elected `{}`", name, topology.name(elected))
+            }
+            None => msg!("`{}` acts as master, but the controllers do not list it as such", name),
+        });
     }
     if let Some(connections) = master.ha.as_ref().and_then(|ha| ha.replicas.as_ref())
         && !master.is_enabled("enableDLegerCommitLog")

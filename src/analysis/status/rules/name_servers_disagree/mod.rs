@@ -22,8 +22,16 @@ type Route<'a> = (&'a str, &'a str, &'a str);
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     let servers = &topology.snapshot.name_servers;
     if !topology.has_routes {
+        for server in servers.iter().filter(|server| topology.is_refusing(&server.address)) {
+            let finding =
+                Diagnostic::error(CODE, msg!("name server `{}` refuses connections", topology.name(&server.address)));
+            outcome.report(
+                finding.help(msg!("check that the name servers are running, and check their addresses (`--namesrv`)")),
+            );
+        }
         return outcome.unknown(msg!("no name server responded"), None);
     }
+    check_unregistered_replicas(topology, outcome);
     if servers.len() == 1 {
         return outcome.not_applicable(msg!("the collector was given only one name server"), None);
     }
@@ -43,6 +51,31 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             }
             None => outcome.unknown(msg!("these name servers did not list their brokers"), Some(&name)),
         }
+    }
+}
+
+/// Reports the running replicas that no name server lists. Another check reports such a master.
+fn check_unregistered_replicas(topology: &Topology<'_>, outcome: &mut Outcome) {
+    let snapshot = topology.snapshot;
+    let registrations = snapshot.name_servers.iter().flat_map(|server| server.groups.iter().flatten());
+    let listed = registrations.flat_map(|registration| registration.brokers.values()).collect_set();
+    let mut missing = BTreeSet::new();
+    for broker in
+        snapshot.brokers.iter().filter(|broker| broker.is_master() == Some(false) && !listed.contains(&broker.address))
+    {
+        let name = topology.name(&broker.address);
+        if topology.stat_age(broker, "bootTimestamp").is_some_and(|seconds| seconds < REGISTRATION_SECONDS) {
+            outcome.unknown(msg!("these brokers have just started, and are still registering"), Some(&name));
+        } else {
+            missing.insert(name);
+        }
+    }
+    if !missing.is_empty() {
+        let message = msg!("no name server lists {}", list(missing.iter().map(String::as_str)));
+        let help = msg!("check again after 30 s; then check that each broker's `namesrvAddr` lists every name server");
+        outcome.report(
+            Diagnostic::warning(CODE, message).note(msg!("clients would not find them after a failover")).help(help),
+        );
     }
 }
 

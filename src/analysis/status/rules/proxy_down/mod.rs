@@ -3,7 +3,6 @@
 use crate::analysis::status::format::printable;
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::topology::Topology;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 815, name: "proxy-down" };
@@ -13,20 +12,18 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if snapshot.proxies.is_empty() {
         return outcome.not_applicable(msg!("the collector was given no proxy (`RMQ_PROXIES`)"), None);
     }
-    // A timeout can be a NetworkPolicy that blocks only the collector.
-    let refusals = snapshot.failures.iter().filter(|failure| failure.detail == "connection refused");
-    let refusing = refusals.map(|failure| &failure.address).collect_set();
     for proxy in &snapshot.proxies {
         outcome.may_affect_producers |= !proxy.responded;
         if proxy.responded {
             outcome.pass();
-        } else if refusing.contains(&proxy.address) {
+        } else if topology.is_refusing(&proxy.address) {
             let message = msg!(
                 "no proxy accepts connections at `{}`: its clients can neither send nor receive",
                 printable(&proxy.address)
             );
             outcome.report(Diagnostic::error(CODE, message).help(msg!("check the proxy Pods and their logs")));
         } else {
+            // A timeout can be a NetworkPolicy that blocks only the collector.
             outcome.unknown(msg!("these proxies did not respond"), Some(&proxy.address));
         }
     }

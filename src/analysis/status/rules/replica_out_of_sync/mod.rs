@@ -1,12 +1,16 @@
 //! A replica that is down, missing, disconnected or behind its master.
 
-use crate::analysis::status::format::{printable, size};
+use crate::analysis::status::format::{duration, printable, size};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::replication::{ReplicaState, Replication};
+use crate::analysis::status::snapshot::Broker;
 use crate::analysis::status::topology::{Group, Topology};
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 803, name: "replica-out-of-sync" };
+
+/// Brokers delete old messages independently, a batch of files at a time.
+const DELETION_TOLERANCE_SECONDS: u64 = 3600;
 
 /// Checks the replicas of each broker group. First records what the snapshot cannot show about the group.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
@@ -43,6 +47,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         check_group(group, &replication, outcome);
         for (address, state) in &replication.replicas {
             check_replica(&topology.name(address), *state, outcome);
+            if let (ReplicaState::InSync, Some(Some(replica))) = (state, group.members.get(address)) {
+                check_oldest_message(topology, master, replica, outcome);
+            }
         }
     }
 }
@@ -69,6 +76,29 @@ fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut O
         let finding =
             Diagnostic::warning(CODE, message).note(msg!("missing connections: {}", replication.disconnected));
         outcome.report(finding.help(msg!("check that the replicas can reach the master's `haListenPort`")));
+    }
+}
+
+/// Warns about a replica that lacks old messages which its master must still keep.
+fn check_oldest_message(topology: &Topology<'_>, master: &Broker, replica: &Broker, outcome: &mut Outcome) {
+    let [Some(on_master), Some(on_replica)] =
+        [master, replica].map(|broker| topology.stat_age(broker, "earliestMessageTimeStamp"))
+    else {
+        return;
+    };
+    let promised = on_master.min(topology.message_lifetime(master).unwrap_or(on_master));
+    if on_replica.saturating_add(DELETION_TOLERANCE_SECONDS) < promised {
+        let name = topology.name(&replica.address);
+        let message = msg!(
+            "replica `{}` holds {} of messages, but its master holds {}",
+            name,
+            duration(on_replica),
+            duration(on_master)
+        );
+        let finding = Diagnostic::warning(CODE, message).note(msg!("a failover to it would drop the older messages"));
+        outcome.report(
+            finding.help(msg!("give it the same `fileReservedTime` and as much free disk space as its master")),
+        );
     }
 }
 

@@ -1,5 +1,7 @@
 //! Deployments that differ from the examples. Most take their values from the manual.
 
+pub mod admission;
+mod admission_cases;
 pub mod gateway;
 pub mod platform;
 pub mod quota;

@@ -28,7 +28,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "all", "namespace": NAMESPACE},
         "spec": {"hard": amounts("1T")},
     }))?;
-    // The testbed runs no quota controller, and admission needs only the first status from it.
+    // Admission needs a status, so set one instead of waiting for the controller.
     testbed.client().patch(&quota, "/status", &json!({"status": {"hard": amounts("1T"), "used": amounts("0")}}))?;
     let limits = documented_values(testbed, "docs/sizing.md", "quota")?;
     let mut admitted = 0;
