@@ -36,10 +36,7 @@ fn proposals(text: &str) -> Vec<String> {
 
 fn is_same(one: &Diagnostic, other: &Diagnostic) -> bool {
     // `acceptKnownDataLoss` turns an error into a warning.
-    one.severity == other.severity
-        && one.code == other.code
-        && one.path == other.path
-        && one.message.to_string() == other.message.to_string()
+    one.severity == other.severity && one.code == other.code && one.path == other.path && one.message == other.message
 }
 
 /// Returns the finding itself if it remains, or else an error that the advice has caused.
@@ -49,7 +46,7 @@ fn problem<'a>(finding: &Diagnostic, before: &RenderResult, after: &'a RenderRes
     // Advice can also name a field for which only the user knows the value.
     let help = finding.help.as_ref().map(ToString::to_string).unwrap_or_default();
     let is_announced = |error: &Diagnostic| {
-        let required = error.message.to_string().split('`').nth(1).map(str::to_owned);
+        let required = error.message.split('`').nth(1).map(str::to_owned);
         error.path.iter().chain(&required).any(|path| help.contains(&format!("`{path}`")))
     };
     let is_caused = |other: &Diagnostic| is_error(other) && !had_other_errors && !is_announced(other);

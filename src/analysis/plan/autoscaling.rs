@@ -1,4 +1,4 @@
-//! Assesses the HorizontalPodAutoscaler of proxies, and the removal of `replicas` that comes with it.
+//! Assesses the `HorizontalPodAutoscaler` of proxies, and the removal of `replicas` that comes with it.
 
 use super::comparison::ObjectVersion;
 use super::diff::Change;

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, string_arg, string_args};
-use crate::analysis::survival::Failure;
+use crate::analysis::survival::{Assessment, Failure};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::Diagnostics;
@@ -78,7 +78,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     };
     let assessed_failures = session.report_to_result(report)?;
     let first_assessment = assessed_failures.first().map(|(_, assessment)| assessment);
-    session.has_failing_findings = !first_assessment.is_some_and(|assessment| assessment.is_survived());
+    session.has_failing_findings = !first_assessment.is_some_and(Assessment::is_survived);
     if string_arg(matches, "output") == Some("json") {
         return io::write_stdout(&first_assessment.map(output::survival::report_json).unwrap_or_default());
     }

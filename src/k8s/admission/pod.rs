@@ -30,7 +30,7 @@ pub(super) struct Container {
 pub(crate) struct Pod {
     /// In the order in which they start.
     pub(super) containers: Vec<Container>,
-    /// What the Pod's RuntimeClass adds; `None` if only the API server knows that.
+    /// What the Pod's `RuntimeClass` adds; `None` if only the API server knows that.
     pub(super) overhead: Option<Amounts>,
     pub(super) priority_class: Option<String>,
     pub(super) has_deadline: bool,

@@ -149,7 +149,7 @@ pub(crate) const AUTOSCALING_FIELDS: &[Field] = &[
     ),
 ];
 
-/// The proxies' HorizontalPodAutoscaler.
+/// The proxies' `HorizontalPodAutoscaler`.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Autoscaling {

@@ -24,10 +24,10 @@ fn released_values_keep_their_object_names_and_ports() {
             let parts: Vec<&str> = released.split('/').collect();
             let object =
                 objects.iter().find(|object| object["kind"] == parts[0] && object["metadata"]["name"] == parts[1]);
-            let ports = object.expect(released)["spec"]["ports"].as_array().cloned().unwrap_or_default();
+            let declared = object.expect(released)["spec"]["ports"].as_array().cloned().unwrap_or_default();
             // Patches address ports by index, so the order must stay too.
             for (index, port) in parts[2..].iter().enumerate() {
-                let current = format!("{}={}", ports[index]["name"].as_str().unwrap(), ports[index]["port"]);
+                let current = format!("{}={}", declared[index]["name"].as_str().unwrap(), declared[index]["port"]);
                 assert_eq!(&current, port, "{released}");
             }
         }

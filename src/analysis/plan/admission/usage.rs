@@ -23,6 +23,8 @@ pub(super) struct Shortage<'a> {
 struct PodUsage {
     /// The highest usage just after the creation of a Pod; `None` if the quota does not count the new Pods.
     peak: Option<i128>,
+    /// The lowest usage at any time, which is at most 0.
+    lowest: i128,
     /// The usage at the end of the rollout.
     last: i128,
 }
@@ -64,14 +66,15 @@ impl Budget<'_> {
             free += self.old_charge(pods)? * i128::from(pods.removed);
             usages.push(self.pod_usage(pods)?);
         }
-        // The workloads roll out at the same time. At best, one waits until the others have released their share. At
-        // worst, the others have taken theirs.
-        let released: i128 = usages.iter().map(|usage| usage.last.min(0)).sum();
+        // The workloads roll out at the same time. At best, one creates its Pod just after the others have deleted
+        // theirs. At worst, the others have taken their whole share.
+        let released: i128 = usages.iter().map(|usage| usage.lowest).sum();
+        let in_the_end: i128 = usages.iter().map(|usage| usage.last).sum();
         let taken: i128 = usages.iter().map(|usage| usage.last.max(0)).sum();
         for (pods, usage) in demands.pods.iter().zip(&usages) {
             let Some(peak) = usage.peak else { continue };
-            let stalls_in_any_order = peak + released - usage.last.min(0) > free;
-            let exceeds_in_the_end = usage.last > 0 && released + taken > free;
+            let stalls_in_any_order = peak + released - usage.lowest > free;
+            let exceeds_in_the_end = usage.last > 0 && in_the_end > free;
             if peak + taken - usage.last.max(0) > free {
                 let is_certain = stalls_in_any_order || exceeds_in_the_end;
                 shortages.push(Shortage { label: &pods.label, severity: pods.severity, is_certain });
@@ -93,18 +96,19 @@ impl Budget<'_> {
 
     fn pod_usage(&self, pods: &PodDemand) -> Result<PodUsage, Message> {
         if pods.added == 0 && pods.replaced == 0 {
-            return Ok(PodUsage { peak: None, last: 0 });
+            return Ok(PodUsage { peak: None, lowest: 0, last: 0 });
         }
         let (old, new) = (self.old_charge(pods)?, i128::from(self.quota.charge(self.key, Consumer::Pod(&pods.new))?));
         let [added, replaced, unavailable] = [pods.added, pods.replaced, pods.unavailable].map(i128::from);
         // Additional Pods start first. The usage is then linear in the number of replacements, until no old Pod is
         // left, so it peaks at the first or the last replacement.
-        let mut peak = (added > 0).then_some(added * new);
+        let (mut peak, mut lowest) = ((added > 0).then_some(added * new), 0);
         for created in [1, replaced].into_iter().filter(|_| replaced > 0) {
             let deleted = (created - 1 + unavailable).min(replaced);
-            peak = peak.max(Some((added + created) * new - deleted * old));
+            let usage = (added + created) * new - deleted * old;
+            (peak, lowest) = (peak.max(Some(usage)), lowest.min(usage - new));
         }
         let last = if pods.is_temporary { 0 } else { (added + replaced) * new - replaced * old };
-        Ok(PodUsage { peak: peak.filter(|_| new > 0), last })
+        Ok(PodUsage { peak: peak.filter(|_| new > 0), lowest: lowest.min(last), last })
     }
 }

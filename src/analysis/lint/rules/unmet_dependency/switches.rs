@@ -19,7 +19,7 @@ pub(super) fn check(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         for need in *needs {
             match *need {
                 Need::Setting(choices) => {
-                    diagnostics.extend(check_setting(cluster, entry, choices).into_iter().collect())
+                    diagnostics.extend(check_setting(cluster, entry, choices).into_iter().collect());
                 }
                 Need::Memory { database, mebibytes } => {
                     databases.insert(database, mebibytes * MIB);

@@ -126,7 +126,7 @@ fn parse_amount(text: &str, unit: &str) -> Result<i64> {
 }
 
 fn await_quota_statuses(client: &Client) -> Result<Vec<Value>> {
-    wait_for("the statuses of the quotas", Duration::from_secs(60), || {
+    wait_for("the statuses of the quotas", Duration::from_mins(1), || {
         let quotas = list(client, "v1", "ResourceQuota", None)?;
         let is_current = |quota: &Value| {
             let keys = |amounts: &Value| amounts.as_object().map(serde_json::Map::len);
