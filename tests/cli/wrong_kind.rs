@@ -20,7 +20,7 @@ const COMMANDS: [(&str, &[&str]); 12] = [
     ("status FILE", &["snapshot", "script"]),
     ("import FILE", &["export", "acl"]),
     ("coredns merge -f nodes.yaml FILE", &["corefile", "manifests"]),
-    ("post-render FILE", &["manifests", "values"]),
+    ("post-render FILE", &["manifests", "values", "error"]),
 ];
 
 /// Each kind, with an example and the text that a command which does not read it must print.
