@@ -139,7 +139,7 @@ fn plan_assesses_security_changes() {
     for (settings, expected) in [
         ("networkPolicy.clients[0].namespace=other", "does not cover can no longer connect"),
         ("networkPolicy.clients[2].namespace=other", "admits additional sources"),
-        ("networkPolicy.clients=null", "every source can connect"),
+        ("networkPolicy.clients=null", "Network access control is removed"),
         ("tls.verify=false", "no longer verify"),
         ("acl.enforce=false", "Access control is disabled"),
         ("version=5.5.2", "The ACL provider is removed"),

@@ -65,7 +65,7 @@ pub const ALL: &[Script] = &[
     ("PATH=$PWD rmq status --live", "not on the PATH"),
     (
         r#"printf '#!/bin/sh\necho "$*" >&2; exit 1' > kubectl; chmod +x kubectl; PATH=$PWD rmq --context=a plan values.yaml --live -nb --kubeconfig 'c d'"#,
-        "get --kubeconfig=c d --context=a --namespace=b all,",
+        "get --kubeconfig=c d --context=a --namespace=b statefulsets,",
     ),
     (
         r"printf '#!/bin/sh\nexec /bin/sleep 50' > kubectl; chmod +x kubectl; PATH=$PWD rmq status --live --timeout 1",
