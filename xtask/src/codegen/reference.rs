@@ -231,7 +231,7 @@ mod tests {
         for path in ["`nodes[].address`", "`broker.groupOverrides.N.uid`", "`metrics.exporter.image`", "`sidecars`"] {
             assert!(english.contains(path), "{path}\n{english}");
         }
-        // A common field is documented once, not for each component.
-        assert_eq!(english.matches("`priorityClassName`").count(), 1);
+        // A common field is documented once for all components, and once as a top-level default.
+        assert_eq!(english.matches("`priorityClassName`").count(), 2);
     }
 }
