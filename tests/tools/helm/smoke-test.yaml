@@ -24,12 +24,19 @@ broker:
     brokerPermission: 6
 external: {type: nodePort, advertise: name, domain: mq.example.com}
 dns: {clusterDomain: cluster.example}
+commonLabels: {example.com/team: all, example.com/cost: mq}
+commonAnnotations: {example.com/a: all, example.com/owner: mq}
+podAnnotations: {example.com/c: all, sidecar.istio.io/nativeSidecar: "false"}
+nodeSelector: {pool: mq, disk: ssd}
+tolerations:
+- {key: all, operator: Exists}
+priorityClassName: messaging
 smokeTest:
   timeout: 3600
   labels: {example.com/team: "on"}
   annotations: {example.com/a: "1e3", example.com/b: "a: b #c"}
   podAnnotations: {example.com/c: "yes"}
-  nodeSelector: {kubernetes.io/os: linux}
+  nodeSelector: {kubernetes.io/os: linux, disk: null}
   tolerations:
   - {key: dedicated, operator: Equal, value: mq, effect: NoSchedule}
   affinity:
@@ -43,7 +50,6 @@ smokeTest:
     topologyKey: topology.kubernetes.io/zone
     whenUnsatisfiable: ScheduleAnyway
     labelSelector: {matchLabels: {app.kubernetes.io/component: smoke-test}}
-  priorityClassName: low
   serviceAccount: tester
   extraEnv:
   - {name: HTTP_PROXY, value: "http://proxy.example:3128"}

@@ -12,6 +12,21 @@
 {{- $_ := unset $test.resources.requests $resource -}}
 {{- end -}}
 {{- end -}}
+{{- /* As in rmq, the component's own values override the top-level ones, and `null` removes an inherited key. */ -}}
+{{- $overrides := .Values.smokeTest | default dict -}}
+{{- range $shared, $key := dict "commonLabels" "labels" "podAnnotations" "podAnnotations" "nodeSelector" "nodeSelector" -}}
+{{- $map := get $values $shared | default dict | deepCopy -}}
+{{- range $entry, $value := get $overrides $key | default dict -}}
+{{- $_ := set $map $entry $value -}}
+{{- end -}}
+{{- $_ := set $test $key (include "rmq.given" $map | fromJson) -}}
+{{- end -}}
+{{- range $key := list "tolerations" "priorityClassName" -}}
+{{- if kindIs "invalid" (index $overrides $key) -}}
+{{- $_ := set $test $key (get $values $key) -}}
+{{- end -}}
+{{- end -}}
+{{- $nativeSidecars := dict "sidecar.istio.io/nativeSidecar" "true" "config.alpha.linkerd.io/proxy-enable-native-sidecar" "true" -}}
 {{- $selector := dict "app.kubernetes.io/name" "rocketmq" "app.kubernetes.io/instance" $name "app.kubernetes.io/component" "smoke-test" -}}
 {{- $own := merge (dict "app.kubernetes.io/version" $values.version) $selector (include "rmq.labels" . | fromYaml) -}}
 {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
@@ -84,9 +99,9 @@ metadata:
   name: {{ printf "%s-smoke-test" $name | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
-    {{- merge $own $test.labels | toYaml | nindent 4 }}
+    {{- merge $own $test.labels ($values.commonLabels | default dict) | toYaml | nindent 4 }}
   annotations:
-    {{- merge $hook $test.annotations $wave | toYaml | nindent 4 }}
+    {{- merge $hook $test.annotations ($values.commonAnnotations | default dict) $wave | toYaml | nindent 4 }}
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: {{ add (int $test.timeout) 60 }}
@@ -95,10 +110,8 @@ spec:
     metadata:
       labels:
         {{- merge $selector $test.labels | toYaml | nindent 8 }}
-      {{- with $test.podAnnotations }}
       annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- merge $test.podAnnotations $nativeSidecars | toYaml | nindent 8 }}
     spec:
       restartPolicy: Never
       serviceAccountName: {{ $test.serviceAccount | default $name | quote }}
