@@ -118,6 +118,10 @@ fn refusal() -> Value {
     json!({"kind": "unreachable", "detail": "connection refused"})
 }
 
+fn timeout() -> Value {
+    json!({"kind": "unreachable", "detail": "cannot connect to the host"})
+}
+
 #[test]
 fn status_survives_and_plan_agree_on_whether_producers_can_send() {
     let rendered = pipeline::render(&Sources::new(), &[], &RequestedRelease::default(), &[]).value.unwrap();
@@ -143,12 +147,26 @@ fn status_survives_and_plan_agree_on_whether_producers_can_send() {
 }
 
 #[test]
+fn timeouts_never_contradict_survives_and_are_a_fault_only_if_the_controllers_confirm_one() {
+    for failed in combinations().skip(1) {
+        let wrong_answer = if failed.can_send_by_survives() { CheckState::Failed } else { CheckState::Passed };
+        for old_master in [0, 2] {
+            let snapshot = failed.snapshot(old_master, &timeout());
+            let status = assess(&snapshot);
+            assert_ne!(status.answers.production, wrong_answer, "{failed:?}\n{}", report(&snapshot));
+            assert_ne!(status.health, Health::Healthy, "{failed:?}");
+            if failed.controllers < 2 && failed.name_servers < 3 {
+                let expected = if failed.brokers == 0 { Health::Unknown } else { Health::Problem };
+                assert_eq!(status.health, expected, "{failed:?}\n{}", report(&snapshot));
+            }
+        }
+    }
+}
+
+#[test]
 fn if_no_server_of_a_role_responds_a_refusal_is_a_fault_and_a_timeout_is_unknown() {
     let none = Failed { name_servers: 0, controllers: 0, brokers: 0 };
-    for (failure, expected) in [
-        (refusal(), Health::Problem),
-        (json!({"kind": "unreachable", "detail": "cannot connect to the host"}), Health::Unknown),
-    ] {
+    for (failure, expected) in [(refusal(), Health::Problem), (timeout(), Health::Unknown)] {
         let mut without_brokers = none.snapshot(0, &failure);
         for broker in without_brokers["brokers"].clone().as_array().unwrap() {
             push(

@@ -148,6 +148,6 @@ fn names_cannot_control_the_terminal_or_the_shell() {
     // U+202E reverses the text direction. The report replaces it, backticks and all control characters.
     assert!(!report.replace('\n', "").contains(char::is_control));
     assert!(!report.contains('\u{202e}'));
-    assert!(report.contains("-g 'a?[2J?'\\''$(reboot)'\\''\u{fffd}' -s`"), "{report}");
+    assert!(report.contains("-g 'a?[2J?'\\''$(reboot)'\\''?' -s`"), "{report}");
     assert!(report.len() < 5000, "{}", report.len());
 }

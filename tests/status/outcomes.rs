@@ -93,3 +93,21 @@ fn contradictions_are_findings() {
         assert_eq!(assess(&snapshot).answers.replication, Unknown);
     }
 }
+
+#[test]
+fn the_master_must_be_in_the_latest_epoch() {
+    for (controllers, master, replica, state, expected) in [
+        (4, 4, 4, Passed, "Healthy"),
+        (4, 4, 3, Passed, "Healthy"),
+        (5, 4, 4, Failed, "is master in epoch 4, but the controllers are in epoch 5"),
+        (1, 4, 4, Failed, "the controllers are in epoch 1"),
+        (4, 4, 5, Failed, "is in a later epoch than its master"),
+    ] {
+        let snapshot = mutated(&healthy(), |snapshot| {
+            snapshot["syncStates"][0]["masterEpoch"] = json!(controllers);
+            snapshot["brokers"][MASTER]["epoch"] = json!(master);
+            snapshot["brokers"][REPLICA]["epoch"] = json!(replica);
+        });
+        assert_check(&snapshot, 816, state, expected);
+    }
+}

@@ -110,6 +110,10 @@ fn replica_state(
     if topology.is_broker_down(address) {
         return ReplicaState::Down;
     }
+    // The controllers keep a lost replica in the SyncStateSet if the master cannot do without it.
+    if topology.is_silent(address) {
+        return ReplicaState::Unknown;
+    }
     if replica.is_some_and(|replica| replica.is_master() == Some(true)) {
         return ReplicaState::SecondMaster;
     }

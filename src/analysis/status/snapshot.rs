@@ -83,6 +83,7 @@ pub(super) struct Controller {
 pub(super) struct SyncState {
     pub(super) group: String,
     pub(super) master: Option<String>,
+    pub(super) master_epoch: Option<i64>,
     #[serde(default)]
     pub(super) in_sync: Vec<String>,
     #[serde(default)]
@@ -104,6 +105,8 @@ pub(super) struct Broker {
     pub(super) later_stats: Option<Properties>,
     /// The replication state. RocketMQ 4.9 and DLedger do not report it.
     pub(super) ha: Option<Ha>,
+    /// The latest epoch in the commit log, in controller mode.
+    pub(super) epoch: Option<i64>,
     /// True if the collector read the consumer offsets of all consumer groups from this master.
     pub(super) has_consumer_stats: Option<bool>,
 }

@@ -24,6 +24,9 @@ pub(super) struct Topology<'a> {
     hung: BTreeSet<&'a str>,
     /// The addresses that refused a connection. Unlike a timeout, that is an answer from the server's host.
     refusing: BTreeSet<&'a str>,
+    /// The addresses to which no connection could be made, and that no other server reports as lost. A NetworkPolicy
+    /// may block only the collector.
+    timed_out: BTreeSet<&'a str>,
     /// True if any broker responded. If none did, the fault may be the collector's network instead of the brokers.
     reaches_brokers: bool,
     /// The addresses that share each short name.
@@ -70,6 +73,11 @@ impl<'a> Topology<'a> {
             timeouts.map(|failure| failure.address.as_str()).filter(|address| silent.contains(address)).collect_set();
         let refusals = snapshot.failures.iter().filter(|failure| failure.detail == "connection refused");
         let refusing = refusals.map(|failure| failure.address.as_str()).collect_set();
+        let unreachable = snapshot.failures.iter().filter(|failure| failure.detail == "cannot connect to the host");
+        let mut timed_out = unreachable.map(|failure| failure.address.as_str()).collect_set();
+        for address in snapshot.sync_states.iter().flat_map(|state| &state.out_of_sync) {
+            timed_out.remove(address.as_str());
+        }
         for group in groups.values_mut() {
             group.drop_removed_replicas(&silent);
         }
@@ -80,6 +88,7 @@ impl<'a> Topology<'a> {
             silent,
             hung,
             refusing,
+            timed_out,
             reaches_brokers: snapshot.brokers.iter().any(|broker| broker.responded),
             short_names,
         }
@@ -95,10 +104,17 @@ impl<'a> Topology<'a> {
         self.refusing.contains(address) && self.is_silent(address)
     }
 
-    /// Returns true if a broker refused the connection, or did not respond although it accepted the connection or other
-    /// brokers responded.
+    /// Returns true if a server is silent, and more than a connection timeout shows that it has failed.
+    pub(super) fn is_down(&self, address: &str) -> bool {
+        self.is_refusing(address)
+            || self.is_hung(address)
+            || (self.is_silent(address) && !self.timed_out.contains(address))
+    }
+
+    /// Returns true if a broker refused or accepted the connection without responding, or is down while other brokers
+    /// respond.
     pub(super) fn is_broker_down(&self, address: &str) -> bool {
-        self.is_hung(address) || self.is_refusing(address) || (self.reaches_brokers && self.is_silent(address))
+        self.is_hung(address) || self.is_refusing(address) || (self.reaches_brokers && self.is_down(address))
     }
 
     pub(super) fn is_hung(&self, address: &str) -> bool {

@@ -78,7 +78,7 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
         } else {
             finding.note(msg!("no response from {}", silent_names()))
         });
-    } else if refusing_count > 0 || (has_leader && !silent.is_empty()) {
+    } else if refusing_count > 0 || (has_leader && peers.iter().any(|peer| topology.is_down(&peer.address))) {
         let message = msg!("not all controllers respond: failover needs a quorum of them");
         let finding = Diagnostic::warning(CODE, message).note(counts).note(msg!("no response from {}", silent_names()));
         outcome.report(finding.help(help));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::analysis::status::format::{duration, list, printable};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::replication::Replication;
-use crate::analysis::status::snapshot::Snapshot;
+use crate::analysis::status::snapshot::{Broker, Snapshot};
 use crate::analysis::status::topology::{Group, Topology};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
@@ -114,6 +114,7 @@ fn compare_brokers(topology: &Topology<'_>, group: &Group<'_>, contradictions: &
             None => msg!("`{}` acts as master, but the controllers do not list it as such", name),
         });
     }
+    compare_epochs(topology, group, master, contradictions);
     if let Some(connections) = master.ha.as_ref().and_then(|ha| ha.replicas.as_ref())
         && !master.is_enabled("enableDLegerCommitLog")
     {
@@ -121,5 +122,23 @@ fn compare_brokers(topology: &Topology<'_>, group: &Group<'_>, contradictions: &
         if confirmed + 1 < Replication::new(topology, group, master).in_sync {
             contradictions.push(msg!("`{}` counts fewer replicas as in sync than the other servers report", name));
         }
+    }
+}
+
+/// A replica may be in an older epoch than its master, but nothing may be in a newer one.
+fn compare_epochs(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, contradictions: &mut Vec<Message>) {
+    let Some(epoch) = master.epoch else { return };
+    let name = topology.name(&master.address);
+    if let Some(elected) = group.sync_state.and_then(|state| state.master_epoch).filter(|elected| *elected != epoch) {
+        contradictions.push(msg!(
+            "`{}` is master in epoch {}, but the controllers are in epoch {}",
+            name,
+            epoch,
+            elected
+        ));
+    }
+    for replica in group.brokers().filter(|broker| broker.epoch > master.epoch) {
+        let replica = topology.name(&replica.address);
+        contradictions.push(msg!("replica `{}` is in a later epoch than its master, `{}`", replica, name));
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         let name = topology.name(&server.address);
         match &server.groups {
             Some(registrations) => check_routes(topology, &server.address, registrations, &all_routes, outcome),
-            None if topology.is_silent(&server.address) => {
+            None if topology.is_down(&server.address) => {
                 let finding = Diagnostic::warning(CODE, msg!("name server `{}` does not respond", name));
                 outcome.report(finding.help(msg!("check its Pod and its node")));
             }

@@ -38,6 +38,7 @@ final class Broker {
     private Map<String, Object> stats;
     private Map<String, Object> laterStats;
     private Map<String, Object> ha;
+    private Long epoch;
 
     Broker(Servers servers, String address, String cluster, String group) {
         this.servers = servers;
@@ -64,6 +65,9 @@ final class Broker {
                 });
         if (isVersion5() && !setting("enableDLegerCommitLog").equals("true")) {
             ha = servers.ask(new Call(address, Query.GET_BROKER_HA_STATUS), Broker::readHa);
+        }
+        if (setting("enableControllerMode").equals("true")) {
+            epoch = servers.ask(new Call(address, Query.GET_BROKER_EPOCH_CACHE), Broker::readEpoch);
         }
     }
 
@@ -101,6 +105,15 @@ final class Broker {
                 });
     }
 
+    /** Returns the latest epoch, or null if the broker has not been in one yet. */
+    private static Long readEpoch(Response response) {
+        Long latest = null;
+        for (Json entry : Fields.required(response.json().get("epochList")).items()) {
+            latest = Fields.integer(entry.get("epoch"));
+        }
+        return latest;
+    }
+
     private static Map<String, Object> readHa(Response response) {
         Json body = response.json();
         boolean isMaster = Fields.required(body.get("master")).isTrue();
@@ -135,6 +148,7 @@ final class Broker {
                 .with("stats", stats)
                 .with("laterStats", laterStats)
                 .with("ha", ha)
+                .with("epoch", epoch)
                 .with("hasConsumerStats", hasConsumerStats)
                 .members;
     }

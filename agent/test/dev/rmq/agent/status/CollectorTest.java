@@ -91,6 +91,13 @@ public class CollectorTest {
     }
 
     @Test
+    public void readsTheLatestEpochOnlyInControllerMode() throws IOException {
+        useControllers("c:9878");
+        addController("c:9878", true, "n0:c:9878;");
+        assertEquals("4 - -", column(servers.collect(), "brokers", "epoch"));
+    }
+
+    @Test
     public void silentServersShareOneDeadline() throws IOException {
         servers.secondMillis = 500;
         servers.environment.put("NAMESRV_ADDR", "dead:9876;" + NAME_SERVER);

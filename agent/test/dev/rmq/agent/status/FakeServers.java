@@ -55,6 +55,7 @@ final class FakeServers implements Transport {
             respond(broker, 26, "brokerId=0\n");
             respond(broker, 28, "{'table':{'brokerVersionDesc':'V5_5_0'}}");
             respond(broker, 907, "{'master':" + broker.equals(MASTER) + "}");
+            respond(broker, 1007, "{'epochList':[{'epoch':3},{'epoch':4}]}");
         }
         addGroups();
     }
