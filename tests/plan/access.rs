@@ -210,3 +210,31 @@ fn a_client_list_is_compared_by_what_it_admits() {
         );
     }
 }
+
+#[test]
+fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
+    let workload = |name: &str, container: &str| {
+        let renamed = NAME_SERVER.replace(": ns", &format!(": {name}"));
+        format!("---\n{}", renamed.replace("image: 'apache/rocketmq:5.5.0', command: [sh, mqnamesrv]", container))
+    };
+    let server = |name: &str, program: &str| {
+        workload(name, &format!("image: 'apache/rocketmq:5.5.0', command: [sh, {program}]"))
+    };
+    let only_from = |role: &str, team: &str| json!({"podSelector": {"matchLabels": {"role": role}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"team": team}}}]}]});
+
+    let dashboard = workload("ui", "image: 'apacherocketmq/rocketmq-dashboard:2.1.0'");
+    let [old, new] = ["a", "b"].map(|team| manifests(&[only_from("ui", team)]) + &dashboard);
+    assert!(plan_text(&assess(&old, &new)).contains("who can connect to RocketMQ Dashboard"));
+
+    let protected = manifests(&[only_from("ns", "a"), only_from("store", "a")]) + &server("store", "mqbroker");
+    let with_proxy = plan_text(&assess(&protected, &(protected.clone() + &server("gateway", "mqproxy"))));
+    assert!(with_proxy.contains("access control is removed"), "{with_proxy}");
+
+    let cilium = manifests(&[])
+        + "---\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: c, namespace: mq}\n\
+           spec: {endpointSelector: {matchLabels: {role: ns}}}\n";
+    let with_peer = plan_text(&assess(&cilium, &(cilium.clone() + &server("second", "mqnamesrv"))));
+    assert!(with_peer.contains("depends on where your clients run"), "{with_peer}");
+    let annotated = cilium.replacen("namespace: mq}", "namespace: mq, annotations: {a: b}}", 1);
+    assert!(assess(&cilium, &annotated).not_assessed.is_empty());
+}

@@ -3,12 +3,13 @@
 use super::analysis::ClientReachability;
 use super::collector::EffectCollector;
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
-use super::json::{Lookup, to_node};
+use super::json::{Lookup, parse_selector, to_node};
 use super::objects::assess_auxiliary_change;
 use super::side::Side;
 use super::verdict::{Verdict, harmful, unknown};
 use super::{Effect, Severity};
 use crate::analysis::connectivity::{AccessChange, compare_access, is_network_policy};
+use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::yaml::Node;
 
@@ -18,7 +19,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         && !comparison.live_objects_omit_kind("NetworkPolicy")
         && comparison.access_change() > AccessChange::Unknown
     {
-        collector.record("", String::new(), verdict(comparison, false));
+        collector.record("", String::new(), verdict(comparison, &[]));
     }
 }
 
@@ -36,7 +37,7 @@ fn policies(side: &Side<'_>, unchanged: &[Node]) -> Vec<Node> {
 }
 
 pub(super) fn assess_added(comparison: &Comparison<'_>, policy: &ObjectVersion<'_>) -> Verdict {
-    verdict(comparison, restricts_egress(policy))
+    verdict(comparison, &[policy])
 }
 
 pub(super) fn assess_changed(pair: &ObjectPair<'_>) -> Verdict {
@@ -49,17 +50,17 @@ pub(super) fn assess_changed(pair: &ObjectPair<'_>) -> Verdict {
             harmful(Severity::Behind, msg!("Other Pods can then connect to RocketMQ Dashboard"))
         }
         _ if pair.new.is_auxiliary() => assess_auxiliary_change(),
-        _ => verdict(pair.comparison, restricts_egress(&pair.old) || restricts_egress(&pair.new)),
+        _ => verdict(pair.comparison, &[&pair.old, &pair.new]),
     }
 }
 
 /// Returns `None` if pruning the policy changes nothing.
 pub(super) fn assess_removed(comparison: &Comparison<'_>, policy: &ObjectVersion<'_>) -> Option<Verdict> {
-    if comparison.access_change() == AccessChange::Same && !restricts_egress(policy) {
+    if comparison.access_change() == AccessChange::Same && !restricts_egress(policy) && !selects_dashboard(policy) {
         return None;
     }
     let help = msg!("Helm deletes removed objects, as do Argo CD and Flux with pruning; `kubectl apply` does not");
-    Some(match verdict(comparison, restricts_egress(policy)) {
+    Some(match verdict(comparison, &[policy]) {
         Verdict::Harmful(effect) => effect.help(help).into(),
         other => other,
     })
@@ -70,7 +71,16 @@ fn restricts_egress(policy: &ObjectVersion<'_>) -> bool {
         || policy.value.items("spec.policyTypes").iter().any(|kind| kind == "Egress")
 }
 
-fn verdict(comparison: &Comparison<'_>, changes_egress: bool) -> Verdict {
+/// Returns true if a policy of another chart selects RocketMQ Dashboard, whose access is not compared.
+fn selects_dashboard(policy: &ObjectVersion<'_>) -> bool {
+    let selector = parse_selector(policy.value.at("spec.podSelector"));
+    policy.component_label().is_none()
+        && policy.side.workloads_with_role(Role::Console).any(|(workload, _)| selector.matches(&workload.labels))
+}
+
+/// `versions` holds the old and the new version of the policy that changes, as far as they exist.
+fn verdict(comparison: &Comparison<'_>, versions: &[&ObjectVersion<'_>]) -> Verdict {
+    let changes_egress = versions.iter().copied().any(restricts_egress);
     let depends_on_clients =
         || unknown(msg!("the effect depends on where your clients run; see `rmq addresses --from`"));
     match comparison.access_change() {
@@ -82,9 +92,12 @@ fn verdict(comparison: &Comparison<'_>, changes_egress: bool) -> Verdict {
         AccessChange::Narrowed => {
             harmful(Severity::Stop, msg!("Clients that the new client list does not cover can no longer connect"))
         }
-        AccessChange::Unknown => depends_on_clients(),
+        AccessChange::Unknown | AccessChange::UnknownForNewPods => depends_on_clients(),
         _ if changes_egress && !keeps_required_connections(comparison) => depends_on_clients(),
         AccessChange::Widened => harmful(Severity::Small, msg!("The client list admits additional sources")),
+        AccessChange::Same if versions.iter().copied().any(selects_dashboard) => {
+            unknown(msg!("the policy also decides who can connect to RocketMQ Dashboard"))
+        }
         AccessChange::Same => Verdict::Harmless("the policies admit the same clients"),
     }
 }

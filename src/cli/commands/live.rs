@@ -120,7 +120,7 @@ fn equivalent_pipeline(request: &Request, session: &Session) -> String {
     let name = request.name.as_ref().map(|name| format!(" --name {}", shell_quote(name))).unwrap_or_default();
     let kubectl = kubectl_command(request, session);
     format!(
-        "{kubectl} get {REQUIRED_KINDS},resourcequotas,limitranges -o yaml --show-managed-fields | {program} plan{name} - values.yaml"
+        "{kubectl} get {REQUIRED_KINDS},resourcequotas,limitranges,nodes -o yaml --show-managed-fields | {program} plan{name} - values.yaml"
     )
 }
 

@@ -16,6 +16,8 @@ pub(crate) enum AccessChange {
     /// Sources are only added.
     Widened,
     Unknown,
+    /// As `Unknown`, for Pods with new labels. Their access can change although no policy does.
+    UnknownForNewPods,
     /// Some source can no longer reach a port for clients.
     Narrowed,
     /// Every Pod or most addresses can then reach a port.
@@ -47,8 +49,11 @@ impl<'a> Protected<'a> {
     }
 }
 
+/// The result for each kind of port, namespace, old sources and new sources. Most ports admit the same sources.
+type ComparedPorts<'a> = BTreeMap<(Listener, &'a str, Sources<'a>, Sources<'a>), AccessChange>;
+
 /// Returns the most important change. Each side is an inventory with its policies. A new server is compared with the
-/// first old server of its role.
+/// first old server of its role, or else with the first old broker.
 pub(crate) fn compare_access(old: (&Inventory, &[Node]), new: (&Inventory, &[Node])) -> AccessChange {
     let (old, new) = (Protected::new(old), Protected::new(new));
     let (mut by_pod, mut by_role) = (BTreeMap::new(), BTreeMap::new());
@@ -58,33 +63,53 @@ pub(crate) fn compare_access(old: (&Inventory, &[Node]), new: (&Inventory, &[Nod
         }
         by_role.entry(server.role).or_insert(server);
     }
-    // Most ports admit the same sources, so each pair is compared once.
-    let mut compared = BTreeMap::new();
+    let mut compared = ComparedPorts::new();
     let mut worst = AccessChange::Same;
     for server in &new.servers {
         let keys = [server.namespace(), None]
             .map(|namespace| (server.role, namespace, &server.workload.identity.name, server.ordinal));
-        let Some(before) = keys.iter().find_map(|key| by_pod.get(key)).or_else(|| by_role.get(&server.role)) else {
-            continue;
-        };
-        let namespace = server.namespace().or(before.namespace()).unwrap_or_default();
-        if server.ports().is_empty() || new.policies.has_third_party_policy_for(&Pod::new(server)) {
-            worst = worst.max(AccessChange::Unknown);
-        }
-        for (listener, _) in server.ports().iter().filter(|(listener, _)| before.port(*listener).is_some()) {
-            // The VIP port accepts the same requests as the main port.
-            let is_main_open = || old.sources(before, Listener::Main).is_some_and(|sources| sources.is_everyone);
-            if *listener == Listener::Vip && is_main_open() {
-                continue;
+        let peer = [server.role, Role::Broker].iter().find_map(|role| by_role.get(role));
+        let Some(before) = keys.iter().find_map(|key| by_pod.get(key)).or(peer) else { continue };
+        worst = worst.max(match compare_server((&old, before), (&new, server), &mut compared) {
+            AccessChange::Unknown if before.workload.labels != server.workload.labels => {
+                AccessChange::UnknownForNewPods
             }
-            let change = match (old.sources(before, *listener), new.sources(server, *listener)) {
-                (Some(old), Some(new)) => {
-                    *compared.entry((*listener, namespace, old, new)).or_insert_with_key(|(_, _, old, new)| {
-                        compare_port(*listener, old, new, namespace).unwrap_or(AccessChange::Unknown)
-                    })
-                }
-                _ => AccessChange::Unknown,
-            };
+            change => change,
+        });
+    }
+    worst
+}
+
+fn compare_server<'a>(
+    (old, before): (&'a Protected<'a>, &Server<'a>),
+    (new, server): (&'a Protected<'a>, &Server<'a>),
+    compared: &mut ComparedPorts<'a>,
+) -> AccessChange {
+    let namespace = server.namespace().or(before.namespace()).unwrap_or_default();
+    let is_unknown = server.ports().is_empty()
+        || old.policies.has_third_party_policy_for(&Pod::new(before))
+        || new.policies.has_third_party_policy_for(&Pod::new(server));
+    let mut worst = if is_unknown { AccessChange::Unknown } else { AccessChange::Same };
+    for &(listener, _) in server.ports() {
+        // A new port has no clients to lose, but it can admit sources that the main port did not.
+        let is_new = before.role != server.role || before.port(listener).is_none();
+        if is_new && listener == Listener::Metrics {
+            continue;
+        }
+        // The VIP port accepts the same requests as the main port.
+        if listener == Listener::Vip && old.sources(before, Listener::Main).is_some_and(|sources| sources.is_everyone) {
+            continue;
+        }
+        let old_listener = if is_new { Listener::Main } else { listener };
+        let change = match (old.sources(before, old_listener), new.sources(server, listener)) {
+            (Some(old), Some(new)) => {
+                *compared.entry((listener, namespace, old, new)).or_insert_with_key(|(_, _, old, new)| {
+                    compare_port(listener, old, new, namespace).unwrap_or(AccessChange::Unknown)
+                })
+            }
+            _ => AccessChange::Unknown,
+        };
+        if !is_new || matches!(change, AccessChange::Unknown | AccessChange::Opened) {
             worst = worst.max(change);
         }
     }
