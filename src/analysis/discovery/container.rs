@@ -212,7 +212,9 @@ impl Container {
             volume.is_some_and(|volume| matches!(volume.source, volume::VolumeSource::ConfigMaps(_)))
         };
         let has_stronger_evidence = self.evidence.iter().any(|evidence| evidence.weight > Weight::Weak);
-        has_stronger_evidence || (!self.evidence.is_empty() && self.mounts.iter().any(is_config_map_mount))
+        has_stronger_evidence
+            || evidence::has_port_and_name_of_server(&self.evidence)
+            || (!self.evidence.is_empty() && self.mounts.iter().any(is_config_map_mount))
     }
 
     /// Returns true if the image is official and `path` is outside its RocketMQ installation, where all its config

@@ -76,7 +76,7 @@ pub enum Verdict {
 }
 
 /// Classifies a container by its evidence. Strong evidence decides alone. Medium (`Middling`) evidence needs a second
-/// piece that supports the same role. With only weak evidence, the container is unrelated to RocketMQ (`Stranger`).
+/// piece that supports the same role. Weak evidence alone never identifies a role.
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
     let mut strong_roles: Vec<Role> = Vec::new();
@@ -89,7 +89,7 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
         return Verdict::Roles(strong_roles);
     }
     if !evidence.iter().any(|item| item.weight == Weight::Middling) {
-        return Verdict::Stranger;
+        return if has_port_and_name_of_server(evidence) { Verdict::Unsure } else { Verdict::Stranger };
     }
     let support_count =
         |role| evidence.iter().filter(|item| item.role.is_none_or(|suggested| suggested == role)).count();
@@ -98,6 +98,15 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
         None if is_all_in_one(evidence) => Verdict::Roles(vec![Role::NameServer, Role::Broker]),
         _ => Verdict::Unsure,
     }
+}
+
+/// Returns true if a port and a name both suggest a name server, or both a broker. Other roles have common ports.
+pub(super) fn has_port_and_name_of_server(evidence: &[Evidence]) -> bool {
+    [Role::NameServer, Role::Broker].into_iter().any(|role| {
+        [EvidenceKind::Port, EvidenceKind::Name]
+            .iter()
+            .all(|kind| evidence.iter().any(|item| item.sign == *kind && item.role == Some(role)))
+    })
 }
 
 /// Returns true if ports are the only evidence for a role, and there are both name server and broker ports.
