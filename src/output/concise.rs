@@ -34,7 +34,7 @@ mod tests {
             .at(Location { source, span: Span::new(5, 10) });
         let bare = Diagnostic::warning(code::UNREADABLE_FILE, "cannot read");
         let text = lines(&sources, &[diagnostic, bare].into_iter().collect());
-        // The line break becomes a space, and the escape character becomes U+FFFD.
-        assert_eq!(text, "a.yaml:2:1: error[RMQ010] unknown key `a \u{fffd}[31mb`\nrmq: warning[RMQ007] cannot read\n");
+        // The line break becomes a space, and the escape character becomes its symbol.
+        assert_eq!(text, "a.yaml:2:1: error[RMQ010] unknown key `a ␛[31mb`\nrmq: warning[RMQ007] cannot read\n");
     }
 }

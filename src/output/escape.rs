@@ -13,8 +13,10 @@ pub(crate) fn one_line(text: &str) -> String {
 pub(super) fn replace_control(character: char) -> char {
     match character {
         // Unicode's bidirectional controls, and its line and paragraph separators.
-        '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => '\u{fffd}',
-        control if control.is_control() => '\u{fffd}',
+        '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => '?',
+        // Unicode's Control Pictures, such as ␛, start at U+2400.
+        '\0'..='\u{1f}' => char::from_u32(0x2400 + u32::from(character)).unwrap_or('?'),
+        control if control.is_control() => '?',
         other => other,
     }
 }
@@ -130,7 +132,7 @@ mod tests {
 
     #[test]
     fn sarif_escapes_links_placeholders_and_file_paths() {
-        assert_eq!(sarif_message(&["`containers[0]` is `{}`", "a\u{1b}b"]), "`containers[0]` is `{}`\na\u{fffd}b");
+        assert_eq!(sarif_message(&["`containers[0]` is `{}`", "a\u{1b}b"]), "`containers[0]` is `{}`\na␛b");
         assert_eq!(sarif_message(&[r"[a\](b) {0}"]), r"\[a\\\](b) {{0}}");
         for (path, expected) in [
             ("./a b#1?.yaml", "./a%20b%231%3F.yaml"),
