@@ -1,4 +1,4 @@
-//! Limits alias expansion in a document.
+//! Limits the number of values and the alias expansion in a document.
 //!
 //! Kubernetes limits the share of decoded values that come from aliases, and this module applies the same limit. `rmq`
 //! copies the anchored value for each alias, so this module also limits the total size of the copies.
@@ -7,6 +7,9 @@ use super::{Node, Value};
 
 /// The limit on the total size of the values that are copied for anchors and aliases in one document.
 const MAX_COPIED_BYTES: u64 = 64 << 20;
+
+/// The limit on the values written in one document. A `List` of 64 MiB has fewer, even as compact JSON.
+const MAX_LITERAL_VALUES: u64 = 10_000_000;
 
 /// The cost of copying a YAML value once for an alias: its number of values, its size and its depth.
 #[derive(Clone, Copy, Debug)]
@@ -54,6 +57,10 @@ impl AliasBudget {
     /// Counts a value that appears literally in the document.
     pub(super) fn count_value(&mut self) {
         self.decoded_values += 1;
+    }
+
+    pub(super) fn has_too_many_values(&self) -> bool {
+        self.decoded_values - self.aliased_values > MAX_LITERAL_VALUES
     }
 
     /// Counts the copy of an anchored value that is stored for later aliases.

@@ -154,6 +154,14 @@ impl Builder {
     }
 
     fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
+        if self.budget.has_too_many_values() {
+            let message = "the document has more than 10,000,000 values";
+            return Err(ParseError::new(
+                spanned.range,
+                message,
+                "split the document; Kubernetes stores no object this large",
+            ));
+        }
         match spanned.event {
             Event::Scalar { ref text, is_plain } => self.handle_scalar(&spanned, text, is_plain),
             Event::SequenceStart | Event::MappingStart => {

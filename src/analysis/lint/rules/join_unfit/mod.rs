@@ -27,6 +27,11 @@ pub(super) const RULE: Rule = Rule {
 /// Reports duplicate addresses in `namesrv.join`, and addresses of this cluster's own name servers. Then checks that
 /// the two clusters agree on TLS and on external access.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    if cluster.name_servers.joined.is_empty() {
+        return;
+    }
+    let mut own_name_servers = Access::from(cluster).endpoints;
+    own_name_servers.retain(|endpoint| endpoint.role == Role::NameServer && !endpoint.is_shared());
     let mut seen = BTreeSet::new();
     for address in &cluster.name_servers.joined {
         if !seen.insert(address.as_str()) {
@@ -35,7 +40,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     .error(CODE, msg!("`{}` is listed twice in `namesrv.join`", **address))
                     .help("remove one of them"),
             );
-        } else if is_own_name_server(cluster, address) {
+        } else if is_own_name_server(&own_name_servers, address) {
             diagnostics.push(
                 address
                     .error(CODE, msg!("`{}` is one of this cluster's own name servers", **address))
@@ -52,16 +57,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 
 /// Returns true if `address` is a name server of this cluster. Short names match too, because Pods resolve them through
 /// their DNS search path.
-fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
+fn is_own_name_server(endpoints: &[Endpoint], address: &str) -> bool {
     let Some((host, port)) = address.rsplit_once(':') else { return false };
     let starts_at_label_boundary = |rest: &str| rest.is_empty() || rest.starts_with('.');
     let is_internal = |endpoint: &Endpoint| {
         endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(starts_at_label_boundary)
     };
     let is_external = |external: &ExternalEndpoint| external.port.to_string() == port && external.host() == host;
-    let endpoints = Access::from(cluster).endpoints;
-    let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer && !endpoint.is_shared());
-    endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
+    endpoints.iter().any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
 }
 
 /// Warns that the joined cluster must also use TLS if this cluster uses TLS internally.
