@@ -61,7 +61,6 @@ pub mod values;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod yaml;
 
-mod collect;
 #[cfg(not(test))]
 mod compat;
 mod embedded;

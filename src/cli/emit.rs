@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::cmp::Reverse;
 
 use crate::analysis::load::input_kind::InputKind;
-use crate::collect;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
@@ -239,7 +238,7 @@ fn truncate(diagnostics: Diagnostics) -> Diagnostics {
         return diagnostics;
     }
     let mut kept: Vec<Diagnostic> = diagnostics.iter().cloned().collect();
-    collect::sort_by_key(&mut kept, |diagnostic| Reverse(diagnostic.severity));
+    kept.sort_by_key(|diagnostic| Reverse(diagnostic.severity));
     kept.truncate(MAX_PRINTED_DIAGNOSTICS);
     kept.into_iter().chain([omitted_findings_note(total - MAX_PRINTED_DIAGNOSTICS)]).collect()
 }

@@ -1,10 +1,11 @@
 //! Determines whether clients can connect, from a cluster's addresses, Services and NetworkPolicies.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use super::code::AclUsers;
 use crate::cluster::reach::{Access, Position, Reach, Verdict};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
 
@@ -169,7 +170,7 @@ impl Connectivity {
         let mut proxy_sources = via_proxy.as_ref().map(|proxy| proxy.only_from.clone()).unwrap_or_default();
         let mut answer = via_proxy.filter(is_better).unwrap_or(direct);
         if !answer.only_from.is_empty() {
-            let listed = answer.only_from.iter().collect_set();
+            let listed: BTreeSet<_> = answer.only_from.iter().collect();
             proxy_sources.retain(|source| !listed.contains(source));
             answer.proxies_only_from = proxy_sources;
         }

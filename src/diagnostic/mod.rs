@@ -21,7 +21,6 @@ pub(crate) use message::msg;
 pub use message::{Message, MessageArg};
 pub use suggest::nearest;
 
-use crate::collect;
 use crate::diagnostic::redact::{TextKind, hide};
 use crate::diagnostic::source::Location;
 use crate::macros::string_enum;
@@ -217,9 +216,7 @@ impl Diagnostics {
 
     /// Sorts by source, offset and code, and removes exact duplicates.
     pub fn sort(&mut self) {
-        collect::sort_by(&mut self.list, |a, b| {
-            (a.location, a.code.number, &a.message).cmp(&(b.location, b.code.number, &b.message))
-        });
+        self.list.sort_by(|a, b| (a.location, a.code.number, &a.message).cmp(&(b.location, b.code.number, &b.message)));
         self.list.dedup();
     }
 }

@@ -48,7 +48,9 @@ pub struct Location {
 /// Returns the indexes that would sort `keys` (a stable argsort).
 pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
     let keys: Vec<[usize; 3]> = keys.collect();
-    crate::collect::sorted_positions(keys.len(), &|left, right| keys[left].cmp(&keys[right]))
+    let mut indexes: Vec<usize> = (0..keys.len()).collect();
+    indexes.sort_by_key(|index| keys[*index]);
+    indexes
 }
 
 /// A 1-based line and column. The column counts characters.

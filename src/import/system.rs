@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::item::{Content, Item};
-use crate::collect::CollectOrdered;
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
@@ -68,7 +67,7 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
             || name.starts_with(REVIVE_TOPIC_PREFIX)
             || name.starts_with(BROKER_MEMBER_TOPIC_PREFIX)
     };
-    let mut system: BTreeSet<String> = table.keys().filter(is_known_system_topic).cloned().collect_set();
+    let mut system: BTreeSet<String> = table.keys().filter(is_known_system_topic).cloned().collect();
     // `mqadmin exportMetadata` removes all system topics, including those named after the cluster and the broker.
     let includes_system_topics = !system.is_empty();
     let has_inherit_bit = |name: &str, topic| {

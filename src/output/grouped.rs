@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::positions::Positions;
-use crate::collect;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::i18n::chinese;
@@ -40,7 +39,7 @@ pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
             None => groups.push(Group { first: finding, others: Vec::new() }),
         }
     }
-    collect::sort_by_key(&mut groups, |Group { first, .. }| {
+    groups.sort_by_key(|Group { first, .. }| {
         let is_storage_or_security = matches!(first.code.number, 600..=799);
         (Reverse(first.severity), Reverse(is_storage_or_security))
     });

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use super::json::document;
 use super::positions::Positions;
 use super::{escape, message_and_help};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
@@ -22,7 +21,7 @@ pub(crate) fn sarif_document(
     describe_code: impl Fn(&str) -> [String; 2],
 ) -> String {
     let rules: BTreeMap<String, &str> =
-        diagnostics.iter().map(|diagnostic| (diagnostic.code.to_string(), diagnostic.code.name)).collect_map();
+        diagnostics.iter().map(|diagnostic| (diagnostic.code.to_string(), diagnostic.code.name)).collect();
     let rules: Vec<Value> = rules.iter().map(|(id, name)| sarif_rule(id, name, describe_code(id))).collect();
     let positions = Positions::new(sources, diagnostics);
     let results: Vec<Value> = diagnostics.iter().map(|diagnostic| sarif_result(&positions, diagnostic)).collect();

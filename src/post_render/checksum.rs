@@ -1,6 +1,5 @@
 //! `checksum`: annotates the Pod template with a hash of its `ConfigMaps`, so that a config change restarts the Pods.
 
-use crate::collect;
 use crate::diagnostic::msg;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -180,7 +179,7 @@ impl ConfigMapFiles {
                 files.push(ConfigMapFile { key: key.clone(), is_changed, text: text.to_owned() });
             }
         }
-        collect::sort_by(&mut files, |left, right| (&left.key, &left.text).cmp(&(&right.key, &right.text)));
+        files.sort_by(|left, right| (&left.key, &left.text).cmp(&(&right.key, &right.text)));
         Self { name: map.identity.name.clone(), files }
     }
 

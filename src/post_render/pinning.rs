@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::target::TargetWorkload;
 use crate::analysis::discovery::volume::VolumeSource;
 use crate::analysis::discovery::{Inventory, Workload};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 use crate::yaml::{FieldPath, Node};
 
@@ -64,7 +63,7 @@ fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
             _ => None,
         });
         let has_several_pods = workload.count() > 1;
-        for pvc in pvcs.collect_set() {
+        for pvc in pvcs.collect::<BTreeSet<_>>() {
             let is_used_by_earlier_workload = !earlier_pvcs.insert(pvc);
             if has_several_pods || is_used_by_earlier_workload {
                 return Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc));

@@ -63,7 +63,7 @@ fn value_paths(values: &Node) -> Vec<String> {
             _ => paths.push(section.key.clone()),
         }
     }
-    crate::collect::sort_by(&mut paths, Ord::cmp);
+    paths.sort();
     paths
 }
 

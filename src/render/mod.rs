@@ -19,7 +19,6 @@ mod select;
 mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
-use crate::collect;
 pub use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
@@ -240,7 +239,7 @@ impl ObjectRenderer {
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();
-    collect::sort_by(&mut lines, Ord::cmp);
+    lines.sort();
     digest::hex(lines.join("\n").as_bytes()).chars().take(naming::CONTENT_HASH_LENGTH).collect()
 }
 

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::patch_repair;
 use crate::cluster::{Cluster, Role};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::patch::{Patch, Target};
@@ -53,8 +52,7 @@ pub(crate) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     }
     // Extra volumes may still refer to ConfigMaps by the names from earlier `rmq` versions. Such workloads are stale,
     // and are updated even if no patch targets them.
-    let former_names: BTreeSet<String> =
-        objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect_set();
+    let former_names: BTreeSet<String> = objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect();
     let stale = cluster
         .processes()
         .filter(|process| patch_repair::uses_former_name(&process.workload.extra_volumes, &former_names));

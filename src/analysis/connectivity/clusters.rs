@@ -6,7 +6,6 @@ use super::connections;
 use super::topology::Topology;
 use crate::analysis::discovery::Inventory;
 use crate::cluster::Role;
-use crate::collect;
 
 /// Returns the workload indexes of each cluster, in input order. Empty unless there are several clusters.
 ///
@@ -33,7 +32,7 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     }
     join_cluster_in_namespace(inventory, &mut clusters, &unconnected);
     for cluster in &mut clusters {
-        collect::sort_by(cluster, Ord::cmp);
+        cluster.sort();
     }
     clusters
 }

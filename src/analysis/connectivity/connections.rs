@@ -122,27 +122,27 @@ pub(super) fn cut_off_workloads<'b>(
     blocked: &'b [BlockedConnection],
     from_role: Role,
     to_role: Role,
-) -> BTreeMap<String, &'b Identity> {
-    // Each target is `WORKLOAD PORT`. A workload is cut off once it is blocked from as many targets as exist.
+) -> BTreeMap<&'b Identity, &'b Identity> {
+    // A workload is cut off once it is blocked from as many targets as exist.
     let default_port = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
     let mut targets = BTreeSet::new();
     for server in topology.servers_with_role(to_role) {
         let port = server.port(Listener::Main).unwrap_or(default_port);
-        targets.insert(format!("{} {}", server.workload.identity.key(), port));
+        targets.insert((&server.workload.identity, port));
     }
-    let mut blocked_target_counts: BTreeMap<String, usize> = BTreeMap::new();
+    let mut blocked_target_counts: BTreeMap<&Identity, usize> = BTreeMap::new();
     let mut cut_off = BTreeMap::new();
     let between_roles =
         blocked.iter().filter(|connection| connection.from_role == from_role && connection.to_role == to_role);
     for connection in between_roles.filter(|connection| connection.is_certain) {
-        let blocked_count = blocked_target_counts.entry(connection.from.key()).or_default();
-        if targets.contains(&format!("{} {}", connection.to.key(), connection.port)) {
+        let blocked_count = blocked_target_counts.entry(&connection.from).or_default();
+        if targets.contains(&(&connection.to, connection.port)) {
             *blocked_count += 1;
         }
         // Name servers are addressed by DNS name, so a denied DNS query cuts off all of them.
         let blocks_name_server_dns = connection.port == DNS_PORT && to_role == Role::NameServer;
         if *blocked_count == targets.len() || blocks_name_server_dns {
-            cut_off.insert(connection.from.key(), &connection.policy);
+            cut_off.insert(&connection.from, &connection.policy);
         }
     }
     cut_off

@@ -123,7 +123,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let check_name_servers = |role: Role| {
             let cut_off = cut_off_workloads(topology, blocked, role, Role::NameServer);
             combine_pod_checks(topology.servers_with_role(role).map(|server| {
-                let policy = cut_off.get(&server.workload.identity.key());
+                let policy = cut_off.get(&server.workload.identity);
                 combine_checks([
                     topology.check_name_server_list(server),
                     policy.map(|policy| blocked_by(reasons::POLICY_BLOCKS_NAME_SERVERS, policy)),
@@ -158,7 +158,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }));
         let cut_off_proxies = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
         let proxy_policy_obstacle = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
-            let policy = cut_off_proxies.get(&proxy.workload.identity.key());
+            let policy = cut_off_proxies.get(&proxy.workload.identity);
             policy.map(|policy| blocked_by(reasons::POLICY_BLOCKS_BROKERS, policy))
         }));
         let proxy_obstacle = combine_checks([

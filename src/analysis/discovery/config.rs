@@ -1,6 +1,5 @@
 //! Config files in `ConfigMaps`.
 
-use crate::collect::CollectOrdered;
 use crate::diagnostic::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, OnceLock};
@@ -243,10 +242,12 @@ impl ConfigText {
     /// Returns the distinct keys of the file.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
-            ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect_set(),
+            ParsedContent::Properties(settings) => {
+                settings.iter().map(|setting| setting.key.as_str()).collect::<BTreeSet<_>>()
+            }
             ParsedContent::Json(node) => {
                 let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
-                entries.map(|entry| entry.key.as_str()).collect_set()
+                entries.map(|entry| entry.key.as_str()).collect()
             }
         }
     }

@@ -173,7 +173,7 @@ impl Inventory {
         }
         let split = groups.into_iter().map(|((_, name), mut workloads)| {
             let mut seen = BTreeSet::new();
-            workloads.retain(|workload| seen.insert(workload.identity.key()));
+            workloads.retain(|workload| seen.insert(workload.identity.clone()));
             SplitGroup { workloads, is_sure: name.is_some() }
         });
         split.filter(|group| group.workloads.len() > 1).collect()

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents::{self, Origin};
@@ -38,7 +37,7 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
 /// Maps each document in the files with findings to the Helm template that produced it.
 /// The key is the document's file and start offset.
 fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
-    let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect_set();
+    let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect();
     let mut origins = BTreeMap::new();
     for file in files.into_iter().filter(|file| sources.text(*file).contains("# Source: ")) {
         for document in documents::split(file, sources.text(file)).iter().flatten() {
@@ -72,7 +71,7 @@ fn find_source_values(sources: &Sources, file: SourceId, template: &str, locatio
         "- name:" | "name:" => None,
         _ => candidate.starts_with(key).then_some(candidate),
     });
-    let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect_set();
+    let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect();
     if referenced.len() > 1 {
         return None;
     }

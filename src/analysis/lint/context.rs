@@ -1,13 +1,12 @@
 //! The input of manifest checks: the RocketMQ servers, and indexes of the related objects.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::server::Server;
 use super::settings::ServerConfig;
 use crate::analysis::discovery::{ConfigMap, ConfigText, Inventory, ObjectPath, Service, ServicePort, Workload};
 use crate::analysis::load::kind::{config_role, may_hold_passwords};
 use crate::cluster::Role;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_file, objects};
 use crate::rocketmq::Version;
@@ -62,11 +61,11 @@ impl<'a> LintContext<'a> {
         });
         let mut servers: Vec<Server<'a>> = servers.collect();
         servers.shrink_to_fit();
-        let read_locations = servers
+        let read_locations: BTreeSet<_> = servers
             .iter()
             .flat_map(|server| server.component.files())
             .filter_map(|id| inventory.file(*id)?.text.location)
-            .collect_set();
+            .collect();
         let standalone_files = files
             .iter()
             .filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));

@@ -1,13 +1,12 @@
 //! `lint`: checks values, third-party manifests and RocketMQ config files.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{policies, port_claims, port_clashes, values};
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::lint::{self, SkippedFile, rules};
 use crate::analysis::load::{InputItem, LoadedInput, load};
 use crate::cluster::model::Model;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::k8s::documents::{self, Document};
@@ -75,7 +74,7 @@ fn have_workload_in_common(sources: &Sources, files: &[SourceId]) -> bool {
     let mut defined = BTreeSet::new();
     for file in files {
         let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
-        let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
+        let keys: BTreeSet<_> = inventory.workloads.into_iter().map(|workload| workload.identity).collect();
         for key in keys {
             if !defined.insert(key) {
                 return true;
@@ -87,11 +86,12 @@ fn have_workload_in_common(sources: &Sources, files: &[SourceId]) -> bool {
 
 /// Returns true if workloads with the same identity are defined in different files.
 fn has_workload_in_several_files(inventory: &Inventory) -> bool {
-    let key_and_file =
-        |workload: &Workload| workload.location.map(|location| (workload.identity.key(), location.source));
-    let definitions: BTreeSet<(String, SourceId)> = inventory.workloads.iter().filter_map(key_and_file).collect_set();
-    let keys: BTreeSet<&String> = definitions.iter().map(|(key, _)| key).collect_set();
-    keys.len() < definitions.len()
+    let mut files = BTreeMap::new();
+    inventory.workloads.iter().any(|workload| {
+        workload
+            .location
+            .is_some_and(|location| *files.entry(&workload.identity).or_insert(location.source) != location.source)
+    })
 }
 
 /// Lints files that are already loaded.

@@ -40,8 +40,7 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
     for object in trees.iter().flat_map(documents::objects) {
         if object.identity.is_kind("networking.k8s.io", "NetworkPolicy") {
             let name = object.node.get("metadata").and_then(|metadata| metadata.get("name")).unwrap_or(object.node);
-            policies
-                .insert(object.identity.key(), BlockedTraffic { location: name.location, ..BlockedTraffic::default() });
+            policies.insert(object.identity, BlockedTraffic { location: name.location, ..BlockedTraffic::default() });
         }
     }
     if policies.is_empty() {
@@ -49,12 +48,12 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
     }
     let (connections, closed) = connectivity::denied_traffic(inventory, trees);
     for connection in connections.iter().filter(|connection| connection.is_certain) {
-        if let Some(blocked) = policies.get_mut(&connection.policy.key()) {
+        if let Some(blocked) = policies.get_mut(&connection.policy) {
             blocked.add(connection.port, describe_connection(connection));
         }
     }
     for closed_port in closed {
-        if let Some(blocked) = policies.get_mut(&closed_port.policy.key()) {
+        if let Some(blocked) = policies.get_mut(&closed_port.policy) {
             blocked.add(
                 closed_port.port,
                 msg!("no client can reach {} on port {}", closed_port.role.noun_phrase(), closed_port.port),

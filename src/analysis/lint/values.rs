@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::{check_cluster, without_ignored_warnings};
 use crate::analysis::load::rendered::MultiDocumentYaml;
 use crate::cluster::{self, Cluster, RequestedRelease, Role};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, msg};
 use crate::render::{self, Rendered, patch};
@@ -49,7 +48,7 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
     if let Some(unpatched_keys) = &unpatched_keys {
         drop_findings_fixed_by_patches(&mut findings, unpatched_keys, &patched);
     }
-    let reported = findings.iter().map(|finding| (finding.code.number, finding.location)).collect_set();
+    let reported: BTreeSet<_> = findings.iter().map(|finding| (finding.code.number, finding.location)).collect();
     let origins = OriginFinder { cluster: &cluster, tree, reported };
     let mut added = BTreeSet::new();
     for finding in patched.findings.iter() {
@@ -85,8 +84,8 @@ fn drop_findings_fixed_by_patches(
     unpatched_keys: &BTreeSet<FindingKey>,
     patched: &RenderedFindings,
 ) {
-    let codes_before: BTreeSet<u16> = unpatched_keys.iter().map(|key| key.code).collect_set();
-    let codes_after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect_set();
+    let codes_before: BTreeSet<u16> = unpatched_keys.iter().map(|key| key.code).collect();
+    let codes_after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect();
     let is_fixed = |code: u16| codes_before.contains(&code) && !codes_after.contains(&code);
     findings.retain(|finding| !is_fixed(finding.code.number));
 }
@@ -118,7 +117,7 @@ impl RenderedFindings {
     }
 
     fn keys(&self) -> BTreeSet<FindingKey> {
-        self.findings.iter().map(|finding| self.key(finding)).collect_set()
+        self.findings.iter().map(|finding| self.key(finding)).collect()
     }
 }
 

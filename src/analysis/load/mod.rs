@@ -14,7 +14,6 @@ use self::input_kind::InputKind;
 use self::kind::SkippedFile;
 use super::discovery::{ConfigText, DetailLevel, Finder, Inventory, Workload};
 use crate::cluster::{Fact, Role};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::k8s::documents::{self, Document, is_manifest};
@@ -94,12 +93,12 @@ impl<'a> LoadedInput<'a> {
         for workload in self.inventory.workloads.iter().rev() {
             let is_whole_document = workload.place.path.steps().is_empty();
             let file = workload.location.map(|location| location.source);
-            if is_whole_document && !defined_later.insert((workload.identity.key(), file)) {
+            if is_whole_document && !defined_later.insert((&workload.identity, file)) {
                 overridden.push(workload.clone());
             }
         }
         if !overridden.is_empty() {
-            let indexes = overridden.iter().map(|workload| workload.place.document).collect_set();
+            let indexes: BTreeSet<_> = overridden.iter().map(|workload| workload.place.document).collect();
             self.items.retain(|item| !matches!(item, InputItem::Manifest(index) if indexes.contains(index)));
             self.run_discovery();
         }

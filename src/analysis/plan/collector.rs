@@ -5,8 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
 use super::{Assessment, ChangeNote, Effect, Severity};
-use crate::collect;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 /// The tie-breaker for sorting effects of equal severity. Earlier variants are printed first.
@@ -91,13 +89,13 @@ impl EffectCollector {
     /// Sorts the effects, worst first, and completes the assessment. If the worst effect is a routine restart,
     /// `notable` points to the first effect that is neither routine nor minor, so that the summary shows both.
     pub(super) fn into_assessment(mut self) -> Assessment {
-        collect::sort_by_key(&mut self.entries, |entry| (Reverse(entry.effect.severity), entry.rank));
+        self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
         let is_routine = |entry: &RankedEffect| entry.rank >= Rank::BrokerRollout;
         if self.entries.first().is_some_and(is_routine) {
             let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
             self.result.notable = self.entries.iter().position(is_notable);
         }
-        let mut explained = self.result.not_assessed.iter().map(|note| &note.change).collect_set();
+        let mut explained: BTreeSet<_> = self.result.not_assessed.iter().map(|note| &note.change).collect();
         explained
             .extend(self.entries.iter().filter(|entry| !is_routine(entry)).flat_map(|entry| &entry.effect.changes));
         for entry in &self.entries {
@@ -105,8 +103,7 @@ impl EffectCollector {
                 entry.effect.changes.iter().filter(|change| !is_routine(entry) || !explained.contains(change));
             self.result.printed_changes.push(changes.cloned().collect());
         }
-        let listed_objects: BTreeSet<&String> =
-            self.entries.iter().flat_map(|entry| &entry.effect.objects).collect_set();
+        let listed_objects: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
         self.result.plan.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();
         self.result.plan.unknown = self.result.not_assessed.iter().map(ChangeNote::message).collect();
         self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();

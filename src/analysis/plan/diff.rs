@@ -1,13 +1,12 @@
 //! Computes the field-level diff between two versions of a Kubernetes object.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
 use super::defaults::{field_default, is_free_form};
 use super::json::{ABSENT, Lookup, scalar_to_string};
 use crate::analysis::discovery::agent;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::redact::{self, TextKind, hide};
 use crate::k8s::Quantity;
 use crate::k8s::view::POD_SPEC_PATH;
@@ -76,7 +75,7 @@ impl Change<'_> {
 
     /// Returns true if the new list of scalars contains every item of the old one.
     pub(super) fn is_superset(&self) -> bool {
-        let new_items = self.new.as_array().into_iter().flatten().map(Value::to_string).collect_set();
+        let new_items: BTreeSet<_> = self.new.as_array().into_iter().flatten().map(Value::to_string).collect();
         self.old.as_array().into_iter().flatten().all(|item| new_items.contains(&item.to_string()))
     }
 
@@ -184,11 +183,11 @@ impl<'a> Differ<'a, '_> {
         }
         match (old, new) {
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
-                let keys = [old, new]
+                let keys: BTreeSet<_> = [old, new]
                     .into_iter()
                     .filter_map(Value::as_object)
                     .flat_map(|map| map.keys().map(String::as_str))
-                    .collect_set();
+                    .collect();
                 for key in keys {
                     self.segments.push(PathSegment { key: key.to_owned(), item: None });
                     self.compare([old.field(key), new.field(key)], [old, new]);

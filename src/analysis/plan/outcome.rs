@@ -14,7 +14,6 @@ use crate::analysis::connectivity::BlockedConnection;
 use crate::analysis::survival::{CutOff, Messages, Sending};
 use crate::cluster::Role;
 use crate::cluster::reach::{self, Position};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 /// Reports regressions in connectivity, authentication, lint findings and fault tolerance.
@@ -157,7 +156,7 @@ fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut Effec
     let describe =
         |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
     let identify = |blocked: &BlockedConnection| format!("{} {}", describe(blocked), blocked.is_certain);
-    let already_blocked = comparison.old.analysis.blocked.iter().map(identify).collect_set();
+    let already_blocked: BTreeSet<_> = comparison.old.analysis.blocked.iter().map(identify).collect();
     for blocked in &comparison.new.analysis.blocked {
         if already_blocked.contains(&identify(blocked)) {
             continue;

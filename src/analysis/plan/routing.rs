@@ -1,5 +1,7 @@
 //! Finds Service connections that a change breaks. A Service is updated at once, but its Pods are replaced one by one.
 
+use std::collections::BTreeSet;
+
 use super::collector::{EffectCollector, Rank};
 use super::comparison::Comparison;
 use super::side::{Side, label};
@@ -8,7 +10,6 @@ use super::{Effect, Severity};
 use crate::analysis::discovery::server::Server;
 use crate::analysis::discovery::{Service, ServicePort, Workload};
 use crate::cluster::Role;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 
 /// Reports the Services whose connections the change breaks, and the client addresses that stop working.
@@ -256,10 +257,10 @@ fn report_lost_addresses(
     // Skip roles without remaining Pods: the `scaling` module reports those.
     let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
-        let new_primary_keys = client_addresses(comparison.new, role)
+        let new_primary_keys: BTreeSet<_> = client_addresses(comparison.new, role)
             .into_iter()
             .filter_map(|address| address.keys.into_iter().next())
-            .collect_set();
+            .collect();
         let old_addresses = client_addresses(comparison.old, role);
         for is_external in [false, true] {
             let old = old_addresses.iter().filter(|address| address.is_external == is_external);

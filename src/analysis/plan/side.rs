@@ -16,8 +16,6 @@ use super::state::Status;
 use crate::analysis::connectivity::is_network_policy;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
-use crate::collect;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Message};
 use crate::k8s::documents::Identity;
@@ -152,9 +150,7 @@ impl<'a> Side<'a> {
             }
         })?;
         side.index = (0..side.objects.len()).collect();
-        collect::sort_by_key(&mut side.index, |index| {
-            side.objects.get(*index).map(|object| sort_key(&object.identity))
-        });
+        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
         side.inventory = finder.finish(&mut |number| config_maps.get_mut(number)?.take().map(|tree| *tree));
         Ok(side)
     }
@@ -223,7 +219,7 @@ impl<'a> Side<'a> {
     pub fn shares_workload_with(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
             let workloads = side.inventory.workloads.iter();
-            workloads.map(|workload| label(&workload.identity.kind, &workload.identity.name)).collect_set()
+            workloads.map(|workload| label(&workload.identity.kind, &workload.identity.name)).collect()
         };
         !names(self).is_disjoint(&names(other))
     }

@@ -26,7 +26,6 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
 pub use questions::Answers;
@@ -193,7 +192,7 @@ pub(crate) fn assess(name: &str, text: &str, ignored: &[Code]) -> Result<Status,
             .proxies
             .iter()
             .map(|proxy| (format::printable(&proxy.address), proxy.responded))
-            .collect_map(),
+            .collect::<BTreeMap<_, _>>(),
         time: snapshot.time,
         broker_groups: topology.groups.values().map(|group| summary::row(&topology, group)).collect(),
         findings: outcome::findings(&outcomes, ignored),

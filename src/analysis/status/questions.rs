@@ -1,12 +1,13 @@
 //! Derives the answers to the four questions of `rmq status` from the checks.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use super::outcome::Outcome;
 use super::replication::Replication;
 use super::topology::Topology;
 use super::{Check, CheckState};
-use crate::collect::CollectOrdered;
 
 /// The numbers of the checks that answer a question.
 const REPLICATION: &[u16] = &[802, 803];
@@ -46,7 +47,8 @@ pub(super) enum Production<'a> {
 impl<'a> Production<'a> {
     /// Uses all checks, including ignored ones, so that the answer stays accurate.
     pub(super) fn new(topology: &Topology<'a>, outcomes: &'a [Outcome]) -> Self {
-        let blocked = outcomes.iter().flat_map(|outcome| &outcome.blocked_groups).map(String::as_str).collect_set();
+        let blocked: BTreeSet<_> =
+            outcomes.iter().flat_map(|outcome| &outcome.blocked_groups).map(String::as_str).collect();
         let mut writable = topology
             .groups
             .values()

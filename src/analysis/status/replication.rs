@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::snapshot::Broker;
 use super::topology::{Group, Topology};
-use crate::collect::CollectOrdered;
 use crate::rocketmq::lists;
 
 /// The broker statistic that holds the end offset of the commit log, in bytes.
@@ -52,7 +51,7 @@ pub(super) struct Replication<'a> {
 impl<'a> Replication<'a> {
     /// Determines the state of each replica in `group`, and how many brokers the group has and needs.
     pub(super) fn new(topology: &Topology<'a>, group: &Group<'a>, master: &Broker) -> Self {
-        let sync_set = group.sync_state.map(|state| state.in_sync.iter().map(String::as_str).collect_set());
+        let sync_set = group.sync_state.map(|state| state.in_sync.iter().map(String::as_str).collect::<BTreeSet<_>>());
         let others = group.members.iter().filter(|(address, _)| **address != master.address);
         let replicas: Vec<(&str, ReplicaState)> = others
             .map(|(address, broker)| (*address, replica_state(topology, master, address, *broker, sync_set.as_ref())))

@@ -1,7 +1,7 @@
 //! Builds the verdict line and the rows of the tables.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::format::{list, printable};
 use super::outcome::Outcome;
@@ -10,7 +10,6 @@ use super::replication::Replication;
 use super::snapshot::Broker;
 use super::topology::{Group, Topology};
 use super::{BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, Health, consumers, failures};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 /// Returns the verdict: one sentence about the overall health, followed by those about consumers and data.
@@ -37,17 +36,18 @@ pub(super) fn sentences(
     };
     let reported = outcomes.iter().zip(checks).filter(|(_, check)| check.state != CheckState::Ignored);
     let headlines = reported.clone().filter_map(|(outcome, _)| outcome.headline.clone());
-    let consumer_sentence = match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect_set().len() {
-        0 if health == Health::Healthy
-            && count(CheckState::Ignored) == 0
-            && outcomes.iter().any(|outcome| outcome.needs_newer_snapshot) =>
-        {
-            Some(msg!("This older snapshot cannot answer every question."))
-        }
-        0 => None,
-        1 => Some(msg!("One consumer group has a problem.")),
-        count => Some(msg!("{} consumer groups have problems.", count)),
-    };
+    let consumer_sentence =
+        match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect::<BTreeSet<_>>().len() {
+            0 if health == Health::Healthy
+                && count(CheckState::Ignored) == 0
+                && outcomes.iter().any(|outcome| outcome.needs_newer_snapshot) =>
+            {
+                Some(msg!("This older snapshot cannot answer every question."))
+            }
+            0 => None,
+            1 => Some(msg!("One consumer group has a problem.")),
+            count => Some(msg!("{} consumer groups have problems.", count)),
+        };
     std::iter::once(health_sentence).chain(consumer_sentence).chain(headlines).collect()
 }
 

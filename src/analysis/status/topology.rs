@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::format::printable;
 use super::outcome::Outcome;
 use super::snapshot::{Broker, Snapshot, SyncState};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 /// The failure kinds which mean that a server sent no response at all.
@@ -60,7 +59,7 @@ impl<'a> Topology<'a> {
             .chain(snapshot.controllers.iter().map(|server| (server.address.as_str(), server.responded)))
             .chain(snapshot.brokers.iter().map(|server| (server.address.as_str(), server.responded)));
         let failures = snapshot.failures.iter().filter(|failure| NO_RESPONSE_KINDS.contains(&failure.kind.as_str()));
-        let mut silent = failures.map(|failure| failure.address.as_str()).collect_set();
+        let mut silent: BTreeSet<_> = failures.map(|failure| failure.address.as_str()).collect();
         let mut short_names: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for (address, has_responded) in servers {
             short_names.entry(short_name(address)).or_default().insert(address);
@@ -69,12 +68,12 @@ impl<'a> Topology<'a> {
             }
         }
         let timeouts = snapshot.failures.iter().filter(|failure| failure.kind == "timeout" && snapshot.revision > 0);
-        let hung =
-            timeouts.map(|failure| failure.address.as_str()).filter(|address| silent.contains(address)).collect_set();
+        let hung: BTreeSet<_> =
+            timeouts.map(|failure| failure.address.as_str()).filter(|address| silent.contains(address)).collect();
         let refusals = snapshot.failures.iter().filter(|failure| failure.detail == "connection refused");
-        let refusing = refusals.map(|failure| failure.address.as_str()).collect_set();
+        let refusing: BTreeSet<_> = refusals.map(|failure| failure.address.as_str()).collect();
         let unreachable = snapshot.failures.iter().filter(|failure| failure.detail == "cannot connect to the host");
-        let mut timed_out = unreachable.map(|failure| failure.address.as_str()).collect_set();
+        let mut timed_out: BTreeSet<_> = unreachable.map(|failure| failure.address.as_str()).collect();
         for address in snapshot.sync_states.iter().flat_map(|state| &state.out_of_sync) {
             timed_out.remove(address.as_str());
         }
@@ -230,8 +229,8 @@ impl<'a> Group<'a> {
     /// Moves silent out-of-sync replicas to `removed` if the group has its declared size without them.
     fn drop_removed_replicas(&mut self, silent: &BTreeSet<&str>) {
         let (Some(state), Some(size)) = (self.sync_state, self.declared_size) else { return };
-        let gone =
-            state.out_of_sync.iter().map(String::as_str).filter(|address| silent.contains(address)).collect_set();
+        let gone: BTreeSet<_> =
+            state.out_of_sync.iter().map(String::as_str).filter(|address| silent.contains(address)).collect();
         if self.members.len() >= size + gone.len() {
             self.members.retain(|address, _| !gone.contains(address));
             self.removed = gone;

@@ -10,7 +10,6 @@ use crate::analysis::discovery::zones::ZoneRuleResolver;
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::Sources;
 use crate::values::ServiceType;
 
@@ -104,7 +103,11 @@ impl<'a> StatusReader<'a> {
         Self {
             inventory,
             pods,
-            unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect_set(),
+            unready_nodes: nodes
+                .iter()
+                .filter(|node| !node.is_ready)
+                .map(|node| node.name.as_str())
+                .collect::<BTreeSet<_>>(),
             live_names: BTreeMap::new(),
             seen_pod_names: BTreeSet::new(),
             zone_rules: ZoneRuleResolver::default(),

@@ -10,7 +10,6 @@ use crate::analysis::lint::rules;
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::model::{Brokers, Known, Model, ModelSource, PodGroup};
 use crate::cluster::{Cluster, ExternalAddress, Role, naming};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostics, Severity};
 use crate::values::{Mode, ServiceType};
 
@@ -399,8 +398,8 @@ impl Setup {
             return pending;
         }
         let scenario = Scenario::new(&self.model, &self.status, (names, 0), None);
-        let groups_on_distinct_nodes =
-            groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()).collect_set();
+        let groups_on_distinct_nodes: BTreeSet<_> =
+            groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()).collect();
         for pod_group in self.model.pod_groups() {
             let failed: Vec<&str> = scenario.known_failed_pods(pod_group).map(|(pod, _)| pod).collect();
             let mut occupied = BTreeSet::new();

@@ -10,7 +10,6 @@ use super::assessment::AnyZone;
 use super::scenario::{pod_placements, saturating_u32, unschedulable_pods};
 use super::{Assessment, Assumption, AssumptionKind, Failure, Sending, Setup, Status, ZoneRule, ZoneSpread};
 use crate::cluster::model::{Known, PodGroup};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 use crate::values::Mode;
 
@@ -111,7 +110,7 @@ impl Setup {
     }
 
     fn node_zones(&self) -> BTreeSet<&str> {
-        self.status.nodes.iter().filter_map(|node| node.zone.as_deref()).collect_set()
+        self.status.nodes.iter().filter_map(|node| node.zone.as_deref()).collect()
     }
 
     /// Returns the zones that a failure names. Returns none if the zone rules cannot narrow down the failed Pods: if

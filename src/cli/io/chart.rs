@@ -5,7 +5,6 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Diagnostics, msg};
 use crate::output::chart::{self, DIRECTORIES, GENERATED_MARKER, INDEX_FILE};
 use crate::output::files::ManifestFile;
@@ -33,7 +32,7 @@ pub(crate) fn write_chart(directory: &Path, files: &[ManifestFile]) -> Result<()
     }
     write_files(directory, files)?;
     // The chart no longer lists these files, so it is complete even if this step is interrupted.
-    let current: BTreeSet<String> = files.iter().map(|file| file.name.to_ascii_lowercase()).collect_set();
+    let current: BTreeSet<String> = files.iter().map(|file| file.name.to_ascii_lowercase()).collect();
     for name in earlier_manifests.iter().filter(|name| !current.contains(&name.to_ascii_lowercase())) {
         let path = directory.join(name);
         if fs::symlink_metadata(&path).is_ok_and(|metadata| metadata.is_file()) && is_generated(&path) {

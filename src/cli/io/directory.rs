@@ -6,8 +6,6 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use crate::collect;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::files::ManifestFile;
 use crate::output::manifest::TEMPLATE_SOURCE_PREFIX;
@@ -111,13 +109,13 @@ fn is_rendered_manifest(path: &Path) -> bool {
 /// Returns the names of manifests that an earlier run wrote, but this run did not. `kubectl apply -f DIR` would still
 /// apply these files.
 fn stale_manifests(directory: &Path, files: &[ManifestFile]) -> Vec<String> {
-    let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect_set();
+    let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect();
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();
     let entries = entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_file()));
     let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
     let is_yaml = |name: &String| Path::new(name).extension().is_some_and(|extension| extension == "yaml");
     let others = names.filter(is_yaml).filter(|name| !written.contains(name.as_str()));
     let mut stale: Vec<String> = others.filter(|name| is_rendered_manifest(&directory.join(name))).collect();
-    collect::sort_by(&mut stale, Ord::cmp);
+    stale.sort();
     stale
 }

@@ -4,7 +4,6 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::collect;
 use crate::diagnostic::{Diagnostics, msg};
 
 use super::{describe_io_error, io_error};
@@ -75,9 +74,9 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
         failed_links,
     } = &mut listing;
     for list in [files, linked_files, other_extensions, excluded_dirs, nested_links, special_files] {
-        collect::sort_by(list, Ord::cmp);
+        list.sort();
     }
-    collect::sort_by(failed_links, Ord::cmp);
+    failed_links.sort();
     Ok(listing)
 }
 
@@ -102,7 +101,7 @@ fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result
 fn read_sorted_entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileType)>> {
     let entries = fs::read_dir(directory)?.map(|entry| entry.and_then(|entry| Ok((entry.path(), entry.file_type()?))));
     let mut entries = entries.collect::<io::Result<Vec<_>>>()?;
-    collect::sort_by(&mut entries, |(left, _), (right, _)| left.cmp(right));
+    entries.sort_by(|(left, _), (right, _)| left.cmp(right));
     Ok(entries)
 }
 

@@ -18,7 +18,6 @@ mod matcher;
 
 use std::sync::LazyLock;
 
-use crate::collect;
 use crate::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, MessageArg, template};
 use crate::embedded::{EmbeddedText, embed};
@@ -57,7 +56,7 @@ static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         .chain([CONNECTOR_TRANSLATIONS, STATUS_TRANSLATIONS])
         .flat_map(parse_entries)
         .collect();
-    collect::sort_by(&mut catalogue, Ord::cmp);
+    catalogue.sort();
     catalogue
 });
 

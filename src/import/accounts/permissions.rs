@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::collect::CollectOrdered;
 use crate::import::fields::MappingReader;
 use crate::import::item::{Content, Item};
 use crate::import::reasons::Reason;
@@ -138,7 +137,7 @@ impl ResourcePermissions {
             let has_rule_everywhere = rule_count == definition_count;
             (name.to_owned(), if has_rule_everywhere { actions } else { actions & default })
         };
-        Self { default, by_name: by_name.into_iter().map(with_default_applied).collect_map() }
+        Self { default, by_name: by_name.into_iter().map(with_default_applied).collect::<BTreeMap<_, _>>() }
     }
 }
 

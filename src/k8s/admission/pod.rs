@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::entries;
-use crate::collect::CollectOrdered;
 use crate::k8s::json::{Lookup, milli};
 
 /// Amounts in thousandths, by resource name.
@@ -76,7 +75,7 @@ impl Pod {
     /// default PriorityClass.
     pub(crate) fn inherit(&mut self, live: &Self, template: &Self) {
         let names: BTreeSet<String> =
-            template.containers.iter().chain(&self.containers).map(|container| container.name.clone()).collect_set();
+            template.containers.iter().chain(&self.containers).map(|container| container.name.clone()).collect();
         self.containers.extend(live.containers.iter().filter(|container| !names.contains(&container.name)).cloned());
         if template.priority_class.is_none() && self.priority_class.is_none() {
             self.priority_class.clone_from(&live.priority_class);

@@ -68,7 +68,7 @@ impl Identity {
         }
     }
 
-    /// Returns the identity as one string, for use in sets. A set of `Identity` would enlarge the WebAssembly modules.
+    /// Returns the identity as one string, for use as part of a longer key.
     pub fn key(&self) -> String {
         // No real namespace contains a line break, so `None` stays distinct from an empty namespace.
         let namespace = self.namespace.as_deref().unwrap_or("\n");

@@ -9,7 +9,6 @@ mod release_size;
 
 use super::files::{self, ManifestFile};
 use super::helm_findings;
-use crate::collect;
 use crate::diagnostic::{Diagnostics, Report, Severity};
 use crate::k8s::digest;
 use crate::pipeline::Manifests;
@@ -107,7 +106,7 @@ fn warning_lines(diagnostics: &Diagnostics) -> Vec<String> {
     let warnings = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Warning);
     let mut lines: Vec<String> = warnings.map(helm_findings::line).collect();
     // The diagnostics are ordered by their position in the input files.
-    collect::sort_by(&mut lines, Ord::cmp);
+    lines.sort();
     lines.dedup();
     lines
 }

@@ -7,7 +7,6 @@ use miniz_oxide::deflate::core::{
     CompressorOxide, TDEFLFlush, TDEFLStatus, compress, create_comp_flags_from_zip_params,
 };
 
-use crate::collect;
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::output::files::ManifestFile;
 use crate::yaml::{self, write};
@@ -47,7 +46,7 @@ fn release_json(chart_files: &[ManifestFile], manifests: &[ManifestFile]) -> Str
 
 fn sorted_by_name(files: &[ManifestFile]) -> Vec<&ManifestFile> {
     let mut sorted: Vec<&ManifestFile> = files.iter().collect();
-    collect::sort_by(&mut sorted, |left, right| left.name.cmp(&right.name));
+    sorted.sort_by(|left, right| left.name.cmp(&right.name));
     sorted
 }
 

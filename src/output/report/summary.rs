@@ -15,8 +15,7 @@ pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> 
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
     let unclassified = output.found.unsure.iter().map(|container| &container.identity);
     // Starts with all RocketMQ workloads. The loop removes those that a hardening pass changed.
-    let mut unchanged = BTreeSet::new();
-    unchanged.extend(recognised.chain(unclassified).map(Identity::key));
+    let mut unchanged: BTreeSet<&Identity> = recognised.chain(unclassified).collect();
     let (mut changed, mut partly_changed) = (0_usize, 0_usize);
     for object in &output.objects {
         let mut passes =
@@ -24,7 +23,7 @@ pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> 
         if !passes.any(is_hardening) {
             continue;
         }
-        let is_rocketmq_workload = unchanged.remove(&object.identity.key());
+        let is_rocketmq_workload = unchanged.remove(&object.identity);
         if is_rocketmq_workload {
             changed += 1;
             let has_skipped_pass = object.left.iter().any(|skipped| is_hardening(skipped.pass));

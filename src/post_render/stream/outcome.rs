@@ -6,7 +6,6 @@ use super::change::ChangedObject;
 use crate::analysis::discovery::Inventory;
 use crate::analysis::lint;
 use crate::cluster::model::Model;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
 use crate::k8s::documents::{Identity, Origin};
@@ -32,7 +31,7 @@ pub struct PostRendered {
 impl PostRendered {
     /// Returns the skip reasons which mean that a restart of the workload can lose data.
     pub(crate) fn loss_reasons(&self) -> BTreeSet<&str> {
-        self.found.workloads.iter().filter_map(|workload| workload.loss.as_deref()).collect_set()
+        self.found.workloads.iter().filter_map(|workload| workload.loss.as_deref()).collect()
     }
 
     /// Returns the segments of the output in order. `input` must be the text that was post-rendered.

@@ -20,12 +20,12 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
     let gained_anti_affinity =
         objects_with_change(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
     // A split group is a broker group whose replicas run in several workloads.
-    let split_groups = inventory.split_groups(|workload| restarted.contains(&workload.identity.key()));
+    let split_groups = inventory.split_groups(|workload| restarted.contains(&workload.identity));
     let mut warnings = Diagnostics::new();
     for group in &split_groups {
         warnings.push(simultaneous_restart_warning(group));
     }
-    let needs_more_nodes = |workload: &Workload| gained_anti_affinity.contains(&workload.identity.key());
+    let needs_more_nodes = |workload: &Workload| gained_anti_affinity.contains(&workload.identity);
     if let Some(warning) = node_count_warning(inventory, needs_more_nodes) {
         warnings.push(warning);
     }
@@ -35,29 +35,26 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
 
 /// Raises `RollingRestart` to `FullRestart` for the workloads of `split_groups` and the ConfigMaps they mount.
 fn mark_full_restarts(inventory: &Inventory, split_groups: &[SplitGroup<'_>], objects: &mut [ChangedObject]) {
-    let mut group_workloads = BTreeSet::new();
-    group_workloads
-        .extend(split_groups.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
+    let group_workloads: BTreeSet<&Identity> =
+        split_groups.iter().flat_map(|group| &group.workloads).map(|workload| &workload.identity).collect();
     if group_workloads.is_empty() {
         return;
     }
     for object in objects {
         let is_config_map = object.identity.is_kind("", "ConfigMap");
         let is_mounted_by_group =
-            || inventory.mounting(&object.identity).any(|workload| group_workloads.contains(&workload.identity.key()));
-        if group_workloads.contains(&object.identity.key()) || (is_config_map && is_mounted_by_group()) {
+            || inventory.mounting(&object.identity).any(|workload| group_workloads.contains(&workload.identity));
+        if group_workloads.contains(&object.identity) || (is_config_map && is_mounted_by_group()) {
             let changes = object.changes.iter_mut().filter(|change| change.effect == Effect::RollingRestart);
             changes.for_each(|change| change.effect = Effect::FullRestart);
         }
     }
 }
 
-/// Returns the identity keys of the objects that have at least one change for which `matches` is true.
-fn objects_with_change(objects: &[ChangedObject], matches: impl Fn(&PlannedChange) -> bool) -> BTreeSet<String> {
-    let mut keys = BTreeSet::new();
+/// Returns the identities of the objects that have at least one change for which `matches` is true.
+fn objects_with_change(objects: &[ChangedObject], matches: impl Fn(&PlannedChange) -> bool) -> BTreeSet<Identity> {
     let matching = objects.iter().filter(|object| object.changes.iter().any(&matches));
-    keys.extend(matching.map(|object| object.identity.key()));
-    keys
+    matching.map(|object| object.identity.clone()).collect()
 }
 
 /// Warns that the workloads of a broker group restart together: Kubernetes rolls out each workload independently.

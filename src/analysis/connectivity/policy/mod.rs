@@ -102,7 +102,7 @@ impl Policies {
                 namespaces.insert(object.identity.name, labels);
             } else if let Some(policy) = Policy::new(&object) {
                 // If two policies have the same name, the last one wins, as with `kubectl apply`.
-                policies.insert(object.identity.key(), policy);
+                policies.insert(object.identity, policy);
             }
         }
         let all: Vec<Policy> = policies.into_values().collect();

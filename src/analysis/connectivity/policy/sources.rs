@@ -5,7 +5,6 @@ use std::ops::RangeInclusive;
 
 use super::evaluate::NAMESPACE_NAME_LABEL;
 use crate::analysis::discovery::Selector;
-use crate::collect::CollectOrdered;
 use crate::k8s::cidr::Cidr;
 
 /// The number of steps after which a comparison of Pod selectors is unknown. The exact problem is exponential.
@@ -113,7 +112,7 @@ impl<'a> Sources<'a> {
 /// Sorts ranges, and joins those that overlap.
 fn merge(ranges: Vec<RangeInclusive<u128>>) -> Vec<RangeInclusive<u128>> {
     let mut merged: Vec<RangeInclusive<u128>> = Vec::new();
-    for (start, end) in ranges.into_iter().map(RangeInclusive::into_inner).collect_set() {
+    for (start, end) in ranges.into_iter().map(RangeInclusive::into_inner).collect::<BTreeSet<_>>() {
         match merged.last_mut() {
             Some(last) if start <= *last.end() => *last = *last.start()..=end.max(*last.end()),
             _ => merged.push(start..=end),
@@ -139,7 +138,7 @@ fn subtract(ranges: Vec<RangeInclusive<u128>>, removed: &[RangeInclusive<u128>])
 
 impl<'a> Values<'a> {
     fn only(value: Option<&'a str>) -> Self {
-        Self { listed: [value].into_iter().collect_set(), is_complement: false }
+        Self { listed: [value].into_iter().collect::<BTreeSet<_>>(), is_complement: false }
     }
 
     fn contains(&self, value: Option<&'a str>) -> bool {
@@ -189,7 +188,7 @@ impl<'a> Region<'a> {
         for expression in &selector.expressions {
             let operator = expression.operator.as_str();
             let listed = match operator {
-                "In" | "NotIn" => expression.values.iter().map(|value| Some(value.as_str())).collect_set(),
+                "In" | "NotIn" => expression.values.iter().map(|value| Some(value.as_str())).collect::<BTreeSet<_>>(),
                 "Exists" | "DoesNotExist" => Values::only(None).listed,
                 _ => return None,
             };

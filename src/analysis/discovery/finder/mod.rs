@@ -1,6 +1,5 @@
 //! Collects data from one object at a time, and combines it into the inventory.
 
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -183,7 +182,8 @@ impl Finder {
     /// Removes workloads whose owner is also in the input, such as the Pods and `ReplicaSets` from `kubectl get all`.
     fn remove_owned_workloads(&mut self) {
         let key_of = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
-        let workload_keys = self.candidates.iter().map(|candidate| key_of(&candidate.workload.identity)).collect_set();
+        let workload_keys: BTreeSet<_> =
+            self.candidates.iter().map(|candidate| key_of(&candidate.workload.identity)).collect();
         self.candidates.retain(|CandidateWorkload { workload, .. }| {
             let mut owners = workload.owner.iter().flat_map(live::owner_chain);
             !owners.any(|(kind, name)| workload_keys.contains(&(workload.identity.namespace.clone(), kind, name)))

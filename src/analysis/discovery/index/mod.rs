@@ -229,7 +229,7 @@ impl InventoryIndex {
             self.workloads.get(namespace_of(&workload.identity), [self.rarest_label_key(&selector.labels)]);
         let candidates = candidates.filter_map(|position| Some((position, inventory.workloads.get(position)?)));
         let selected = candidates.filter(|(_, other)| selector.matches(&other.labels));
-        selected.filter(move |(_, other)| seen.insert(other.identity.key()))
+        selected.filter(move |(_, other)| seen.insert(&other.identity))
     }
 }
 

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::cluster::Role;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::Message;
 use crate::rocketmq::{Version, ports};
 
@@ -60,7 +59,7 @@ fn has_only_rocketmq_containers(context: &LintContext<'_>, server: &Server<'_>) 
 pub(crate) fn pod_listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<BTreeSet<u16>> {
     let per_server: Vec<Vec<u16>> =
         context.servers_in_pod(server).map(|other| listening_ports(context, other)).collect::<Option<_>>()?;
-    has_only_rocketmq_containers(context, server).then(|| per_server.into_iter().flatten().collect_set())
+    has_only_rocketmq_containers(context, server).then(|| per_server.into_iter().flatten().collect::<BTreeSet<_>>())
 }
 
 /// Returns whether the Pod of `server` listens on `port`, or `None` if that is unknown.

@@ -3,7 +3,7 @@
 mod demand;
 mod usage;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -14,7 +14,6 @@ use super::side::{Object, label};
 use super::transition::Transition;
 use super::verdict::unknown;
 use super::{Effect, Severity};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 use crate::k8s::admission::{Admission, Quota, Violation, not_evaluated};
 use demand::Demands;
@@ -38,7 +37,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, c
     if namespaces.is_empty() {
         return;
     }
-    let restarts = collector.result.restarts.iter().cloned().collect_set();
+    let restarts: BTreeSet<_> = collector.result.restarts.iter().cloned().collect();
     for (old, new) in comparison.objects_to_apply() {
         if !transition.rejected_workloads.contains(&new.place.document)
             && let Some(namespace) = find_namespace(&mut namespaces, old.unwrap_or(new))

@@ -1,12 +1,12 @@
 //! Assesses changes to the addresses that servers connect to or advertise.
 
+use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use crate::analysis::plan::comparison::Comparison;
 use crate::analysis::plan::side::Side;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Effect, Severity};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 use crate::k8s::dns;
 use crate::k8s::dns::ServiceDnsName;
@@ -48,7 +48,7 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (lists::addresses(old).collect_set(), lists::addresses(new).collect_set());
+    let (old, new) = (lists::addresses(old).collect::<BTreeSet<_>>(), lists::addresses(new).collect::<BTreeSet<_>>());
     let drops_external = old.difference(&new).any(|address| !is_in_manifests(comparison.old, address));
     let adds_external = new.difference(&old).any(|address| !is_in_manifests(comparison.new, address));
     let has_common_address = !old.is_disjoint(&new);
@@ -78,7 +78,7 @@ pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let (old, new) = (lists::addresses(old).collect_set(), lists::addresses(new).collect_set());
+    let (old, new) = (lists::addresses(old).collect::<BTreeSet<_>>(), lists::addresses(new).collect::<BTreeSet<_>>());
     if old.is_disjoint(&new) {
         return Effect::new(
             Severity::Stop,

@@ -8,7 +8,6 @@ use super::summary::{SkipReason, SkippedPaths};
 use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
@@ -26,7 +25,7 @@ pub(super) fn lint(
 ) -> Result<Vec<LintReport>, Diagnostics> {
     let listing = io::search_directory(root)?;
     let chart_dirs = listing.files.iter().chain(&listing.linked_files).filter(|path| is_third_party_chart(path));
-    let chart_dirs = chart_dirs.filter_map(|path| path.parent()).collect_set();
+    let chart_dirs: BTreeSet<_> = chart_dirs.filter_map(|path| path.parent()).collect();
     let mut reader =
         DirectoryReader { root, chart_dirs, skipped, files: Vec::new(), findings: Diagnostics::new(), digests: None };
     for path in &listing.files {
@@ -35,7 +34,7 @@ pub(super) fn lint(
     // Record the content of the regular files, so that a symlink to one of them is not linted twice.
     if !listing.linked_files.is_empty() {
         let texts = reader.files.iter().map(|file| session.sources.text(*file));
-        reader.digests = Some(texts.map(digest).collect_set());
+        reader.digests = Some(texts.map(digest).collect::<BTreeSet<_>>());
     }
     for path in &listing.linked_files {
         reader.read(&mut session.sources, path);

@@ -8,7 +8,6 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::lint::{self, SkippedFile};
 use crate::analysis::load::input_kind::InputKind;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::pipeline::{self, LintReport};
@@ -93,7 +92,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let files: Vec<SourceId> = session.sources.ids().collect();
     if matches.get_flag("production") {
-        let skipped_files: BTreeSet<SourceId> = report.left.iter().map(|(file, _)| *file).collect_set();
+        let skipped_files: BTreeSet<SourceId> = report.left.iter().map(|(file, _)| *file).collect();
         let checked: Vec<SourceId> = files.iter().copied().filter(|file| !skipped_files.contains(file)).collect();
         lint::production::check(&session.sources, &checked, &mut report.findings);
     }
@@ -105,7 +104,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let locations = findings
         .iter()
         .flat_map(|finding| finding.location.into_iter().chain(finding.labels.iter().map(|label| label.location)));
-    for file in locations.map(|location| location.source).collect_set() {
+    for file in locations.map(|location| location.source).collect::<BTreeSet<_>>() {
         session.inputs.push(Input::File(file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
@@ -148,7 +147,7 @@ fn filter_findings(
     report: &LintReport,
     explicit_files: &[SourceId],
 ) -> (Diagnostics, usize) {
-    let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect_set();
+    let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect();
     let mut reported = report.findings.clone();
     let skipped_files = &report.left;
     for (file, skip) in skipped_files {
@@ -194,7 +193,7 @@ fn apply_ignore_flags(matches: &ArgMatches, findings: &mut Diagnostics) {
 fn drop_errors_caused_by_pasted_text(findings: &mut Diagnostics) {
     let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
     let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
-    let files_with_pasted_text = findings.iter().filter(is_cause).map(source).collect_set();
+    let files_with_pasted_text: BTreeSet<_> = findings.iter().filter(is_cause).map(source).collect();
     let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
     findings.retain(|finding| !(symptoms.contains(&finding.code) && files_with_pasted_text.contains(&source(finding))));
 }

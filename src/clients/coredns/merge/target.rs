@@ -1,9 +1,10 @@
 //! Finds the server block that receives the queries for the cluster's names.
 
+use std::collections::BTreeSet;
+
 use super::display_name;
 use super::source_map::SourceMap;
 use crate::clients::coredns::corefile::{Corefile, Key, ServerBlock, Zone};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 
@@ -99,8 +100,8 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
     let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.contains(name));
     let serving_ports = |include: &dyn Fn(&ServerBlock) -> bool| {
         let blocks = corefile.blocks.iter().filter(|block| include(block));
-        let ports =
-            blocks.flat_map(|block| &block.keys).filter(serves_names).map(|key| key.port.as_str()).collect_set();
+        let ports: BTreeSet<_> =
+            blocks.flat_map(|block| &block.keys).filter(serves_names).map(|key| key.port.as_str()).collect();
         ports.into_iter().collect::<Vec<&str>>()
     };
     let has_kubernetes_plugin = |block: &ServerBlock| block.directives_of("kubernetes").next().is_some();

@@ -7,7 +7,6 @@ use crate::analysis::discovery::server::has_placeholder;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::cluster::Role;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Message, msg, nearest};
 use crate::k8s::documents::Object;
 use crate::k8s::schema;
@@ -158,7 +157,7 @@ fn has_dns_label_syntax(text: &str) -> bool {
 
 /// Validates objects against the Kubernetes schema. These findings have their own codes from `diagnostic::code`.
 fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let service_names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect_set();
+    let service_names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect();
     let ingresses = context
         .inventory
         .ingresses

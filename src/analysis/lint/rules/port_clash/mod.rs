@@ -10,7 +10,6 @@ use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
 use crate::analysis::discovery::{ObjectPath, Service, ServicePort, is_rendered_by_rmq};
 use crate::cluster::node_ports::{MIN_PORT_STEP, NodePort, auxiliary_ports, node_ports};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::rocketmq::ports;
 
@@ -144,7 +143,7 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
 /// Reports node ports that are in use or out of range. Each Service gets at most one finding, which points at the first
 /// such port and labels the others.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let rocketmq_services: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
+    let rocketmq_services: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect();
     let components = &context.inventory.parts;
     let is_relevant = |service: &&Service| {
         let has_rocketmq_port =

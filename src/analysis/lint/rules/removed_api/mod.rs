@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::documents::Object;
 
@@ -29,7 +28,7 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
 /// `PodSecurityPolicy`, which has no replacement version.
 fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
-        context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect_set();
+        context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect();
     if namespaces.is_empty() {
         return;
     }

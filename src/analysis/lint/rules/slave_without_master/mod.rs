@@ -6,7 +6,6 @@ use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::lint::shared::BROKER_ROLES;
 use crate::analysis::lint::shared::brokers::{broker_configs_in_namespace, is_slave};
 use crate::cluster::Role;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 315, name: "slave-without-master" };
@@ -49,7 +48,7 @@ fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Op
         return Some(role.value.error(CODE, message).help("set `brokerName` to that of its master"));
     };
     let master_names: BTreeSet<&str> =
-        configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.value("brokerName")).collect_set();
+        configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.value("brokerName")).collect();
     if master_names.contains(name.value.trim()) {
         return None;
     }

@@ -7,7 +7,6 @@ use crate::analysis::status::format::{duration, list, printable};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::snapshot::{AssignedQueue, Client, ConsumerGroup, Queue};
 use crate::analysis::status::topology::Topology;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
 
 pub(super) const CODE: Code = Code { number: 810, name: "consumer-stalled" };
@@ -86,15 +85,16 @@ fn subscription_difference(group: &ConsumerGroup, clients: &[Client]) -> Option<
 /// Returns the set of tags for each topic, so that `a || b` equals `b||a`, and an empty filter equals `*`.
 fn normalize(subscriptions: &Subscriptions) -> Vec<(&str, BTreeSet<&str>)> {
     fn tags(filter: &str) -> BTreeSet<&str> {
-        filter.split("||").map(str::trim).filter(|tag| !["", "*"].contains(tag)).collect_set()
+        filter.split("||").map(str::trim).filter(|tag| !["", "*"].contains(tag)).collect()
     }
     subscriptions.iter().map(|(topic, filter)| (topic.as_str(), tags(filter))).collect()
 }
 
 /// Returns true if there are several clients to compare, and the subscriptions of one are unknown.
 fn lacks_subscriptions(clients: &[Client]) -> bool {
-    let all = clients.iter().map(|client| &client.id).collect_set();
-    let known = clients.iter().filter(|client| client.subscriptions.is_some()).map(|client| &client.id).collect_set();
+    let all: BTreeSet<_> = clients.iter().map(|client| &client.id).collect();
+    let known: BTreeSet<_> =
+        clients.iter().filter(|client| client.subscriptions.is_some()).map(|client| &client.id).collect();
     all.len() > 1 && known != all
 }
 
@@ -111,10 +111,8 @@ fn stall_finding(
     let mut is_unknown = backlog.is_incomplete;
     // A slow POP consumer does not visit every queue of a topic between two samples.
     let moving = backlog.queues.iter().filter(|queue| group.shares_queues() && queue.has_progressed == Some(true));
-    let moving_topics = moving
-        .filter(|queue| queue.wait(topology, STALL_SECONDS) != Wait::Short)
-        .map(|queue| &queue.topic)
-        .collect_set();
+    let moving_topics: BTreeSet<_> =
+        moving.filter(|queue| queue.wait(topology, STALL_SECONDS) != Wait::Short).map(|queue| &queue.topic).collect();
     for queue in backlog.queues.iter().filter(|queue| !moving_topics.contains(&queue.topic)) {
         match (queue.wait(topology, STALL_SECONDS), queue.has_progressed) {
             // The backlog is recent, or the consumer offset is moving.

@@ -1,13 +1,12 @@
 //! Facts in a snapshot that cannot all be true of a stable cluster.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::status::format::{duration, list, printable};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::replication::Replication;
 use crate::analysis::status::snapshot::{Broker, Snapshot};
 use crate::analysis::status::topology::{Group, Topology};
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Message, msg};
 
 pub(super) const CODE: Code = Code { number: 816, name: "facts-contradict" };
@@ -40,7 +39,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for leader in snapshot.controllers.iter().filter(|controller| controller.is_leader == Some(true)) {
         // A Service address and a Pod address can lead to the same controller.
         let own = leader.leader.as_ref().unwrap_or(&leader.address);
-        if let Some(other) = leaders_by_peers.insert(leader.peers.iter().collect_set(), own)
+        if let Some(other) = leaders_by_peers.insert(leader.peers.iter().collect::<BTreeSet<_>>(), own)
             && other != own
             && !leader.peers.is_empty()
         {
@@ -90,7 +89,8 @@ fn compare_brokers(topology: &Topology<'_>, group: &Group<'_>, contradictions: &
             contradictions.push(msg!("the commit log of `{}` became shorter during the snapshot", name));
         }
     }
-    let clusters = group.brokers().map(|broker| broker.cluster.as_str()).filter(|name| !name.is_empty()).collect_set();
+    let clusters: BTreeSet<_> =
+        group.brokers().map(|broker| broker.cluster.as_str()).filter(|name| !name.is_empty()).collect();
     if clusters.len() > 1 {
         contradictions.push(msg!(
             "broker group `{}` has brokers of several clusters: {}",

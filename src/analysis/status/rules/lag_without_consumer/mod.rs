@@ -1,11 +1,12 @@
 //! A consumer group that has unconsumed messages, but no connected client.
 
+use std::collections::BTreeSet;
+
 use crate::analysis::status::consumers::{self, Wait};
 use crate::analysis::status::format::{duration, list, printable};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::snapshot::ConsumerGroup;
 use crate::analysis::status::topology::Topology;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(super) const CODE: Code = Code { number: 808, name: "lag-without-consumer" };
@@ -53,7 +54,7 @@ fn report(topology: &Topology<'_>, group: &ConsumerGroup, lag: i64, outcome: &mu
     let severity = if is_recent { Severity::Info } else { Severity::Warning };
     let message = msg!("consumer group `{}` has no connected consumer, and a lag of {}", printable(&group.name), lag);
     let mut finding = Diagnostic::new(severity, CODE, message);
-    let topics = group.queues.iter().map(|queue| queue.topic.as_str()).collect_set();
+    let topics: BTreeSet<_> = group.queues.iter().map(|queue| queue.topic.as_str()).collect();
     if !topics.is_empty() {
         finding = finding.note(msg!("lagging topics: {}", list(topics.into_iter())));
     }

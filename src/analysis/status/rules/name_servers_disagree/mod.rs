@@ -6,7 +6,6 @@ use crate::analysis::status::format::list;
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::snapshot::{Broker, Registration};
 use crate::analysis::status::topology::Topology;
-use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::lists;
 
@@ -58,7 +57,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 fn check_unregistered_replicas(topology: &Topology<'_>, outcome: &mut Outcome) {
     let snapshot = topology.snapshot;
     let registrations = snapshot.name_servers.iter().flat_map(|server| server.groups.iter().flatten());
-    let listed = registrations.flat_map(|registration| registration.brokers.values()).collect_set();
+    let listed: BTreeSet<_> = registrations.flat_map(|registration| registration.brokers.values()).collect();
     let mut missing = BTreeSet::new();
     for broker in
         snapshot.brokers.iter().filter(|broker| broker.is_master() == Some(false) && !listed.contains(&broker.address))
@@ -91,9 +90,9 @@ fn check_routes(
     all_routes: &BTreeMap<Route<'_>, &str>,
     outcome: &mut Outcome,
 ) {
-    let own_routes = registrations.iter().flat_map(routes).collect_set();
-    let own_clusters = registrations.iter().map(|registration| registration.cluster.as_str()).collect_set();
-    let all_servers = topology.snapshot.name_servers.iter().map(|other| other.address.as_str()).collect_set();
+    let own_routes: BTreeSet<_> = registrations.iter().flat_map(routes).collect();
+    let own_clusters: BTreeSet<_> = registrations.iter().map(|registration| registration.cluster.as_str()).collect();
+    let all_servers: BTreeSet<_> = topology.snapshot.name_servers.iter().map(|other| other.address.as_str()).collect();
     let mut missing = BTreeSet::new();
     let mut checked_addresses = BTreeSet::new();
     for (route @ (group, _, address), cluster) in all_routes {
