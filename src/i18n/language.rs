@@ -38,9 +38,3 @@ impl Language {
         }
     }
 }
-
-/// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
-pub(crate) fn display_width(text: &str) -> usize {
-    // The CJK blocks of Unicode start at U+2E80.
-    text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
-}

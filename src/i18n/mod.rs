@@ -11,5 +11,4 @@
 pub mod chinese;
 mod language;
 
-pub(crate) use language::display_width;
 pub use language::{Language, Localized};

@@ -1,7 +1,8 @@
 //! Formats the addresses of a cluster as tables, CSV, JSON or firewalld commands.
 
+use unicode_width::UnicodeWidthStr as _;
+
 use crate::diagnostic::msg;
-use crate::i18n::display_width;
 use serde::Serialize;
 
 use super::translator::{Translate, Translator};
@@ -91,10 +92,10 @@ fn from_first_dot(name: &str) -> Option<&str> {
 pub(super) fn format_table<const N: usize>(titles: [String; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<[String; N]> =
         std::iter::once(titles).chain(rows.map(|row| row.map(|cell| one_line(&cell)))).collect();
-    let width = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| display_width(cell)).max();
+    let width = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width()).max();
     let widths: Vec<usize> = (0..N).filter_map(width).collect();
     let line = |row: &[String; N]| {
-        let pad = |(cell, width): (&String, &usize)| cell.to_owned() + &" ".repeat(width - display_width(cell));
+        let pad = |(cell, width): (&String, &usize)| cell.to_owned() + &" ".repeat(width - cell.width());
         let cells: Vec<String> = row.iter().zip(&widths).map(pad).collect();
         cells.join("  ").trim_end().to_owned() + "\n"
     };

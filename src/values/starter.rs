@@ -3,8 +3,9 @@
 
 use std::fmt::Write;
 
+use unicode_width::UnicodeWidthStr as _;
+
 use super::{Exposure, Mode, ROOT, default_at};
-use crate::i18n::display_width;
 use crate::i18n::{Language, Localized};
 use crate::values::schema::display::clip;
 use crate::values::schema::find_path;
@@ -308,7 +309,7 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
     let mut line = String::new();
     // Lines may break after a space or Chinese punctuation.
     for piece in text.split_inclusive([' ', '，', '。', '；', '：', '、']) {
-        let width = prefix.len() + display_width(&line) + display_width(piece.trim_end());
+        let width = prefix.len() + line.width() + piece.trim_end().width();
         if width > 100 {
             out.extend([&prefix, line.trim_end(), "\n"]);
             line.clear();
@@ -367,7 +368,7 @@ mod tests {
             assert_eq!(values.external.r#type, Exposure::NodePort);
             assert_eq!(values.image.registry, "registry.local:5000");
             assert!(text.starts_with("# yaml-language-server: $schema=./rmq.schema.json\n"), "{text}");
-            assert!(text.lines().all(|line| display_width(line) <= 100), "{text}");
+            assert!(text.lines().all(|line| line.width() <= 100), "{text}");
             assert!(text.contains("\nmode: controller\n") && text.contains("\nversion: \"5.5.0\"\n"), "{text}");
         }
     }

@@ -1,5 +1,8 @@
 //! Resolves scalars to values by the rules of `gopkg.in/yaml.v2`, the parser that Kubernetes uses.
 
+use base64::engine::general_purpose::{GeneralPurpose, PAD, STANDARD};
+use base64::{Engine as _, alphabet};
+
 use super::Value;
 use super::number;
 use crate::diagnostic::{Message, msg};
@@ -118,53 +121,12 @@ fn resolve_timestamp(text: &str) -> Option<Value> {
 /// Decodes base64 as Go does, ignoring line endings.
 pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
-    if !bytes.len().is_multiple_of(4) {
-        return None;
-    }
-    let digits = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
-    let mut out = Vec::with_capacity(bytes.len());
-    // Each digit holds 6 bits, so four digits give three bytes. A shorter last group is padded with zero bits.
-    for group in digits.chunks(4) {
-        let mut bits = 0u32;
-        for digit in group {
-            let digit_value = decode_base64_digit(*digit)?;
-            bits = bits << 6 | digit_value;
-        }
-        let missing_digits = 4 - group.len();
-        let [_, first, second, third] = (bits << (6 * missing_digits)).to_be_bytes();
-        let byte_count = group.len() * 3 / 4;
-        out.extend([first, second, third].iter().take(byte_count));
-    }
-    Some(out)
+    GeneralPurpose::new(&alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true)).decode(bytes).ok()
 }
 
 /// Encodes bytes as padded base64, on one line.
 pub(crate) fn to_base64(bytes: &[u8]) -> String {
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let encode = |[high, middle, low]: [u8; 3]| {
-        let bits = usize::from(high) << 16 | usize::from(middle) << 8 | usize::from(low);
-        [DIGITS[bits >> 18], DIGITS[bits >> 12 & 63], DIGITS[bits >> 6 & 63], DIGITS[bits & 63]]
-    };
-    let (groups, rest) = bytes.as_chunks::<3>();
-    let mut digits: Vec<[u8; 4]> = groups.iter().copied().map(encode).collect();
-    if let Some(first) = rest.first() {
-        let mut last = encode([*first, rest.get(1).copied().unwrap_or(0), 0]);
-        last[rest.len() + 1..].fill(b'=');
-        digits.push(last);
-    }
-    String::from_utf8(digits.into_flattened()).unwrap_or_default()
-}
-
-fn decode_base64_digit(byte: u8) -> Option<u32> {
-    let value = match byte {
-        b'A'..=b'Z' => byte - b'A',
-        b'a'..=b'z' => byte - b'a' + 26,
-        b'0'..=b'9' => byte - b'0' + 52,
-        b'+' => 62,
-        b'/' => 63,
-        _ => return None,
-    };
-    Some(value.into())
+    STANDARD.encode(bytes)
 }
 
 /// Decodes UTF-8 as `encoding/json` does: each invalid byte becomes one U+FFFD.

@@ -1,9 +1,8 @@
 //! The keys of a server block: the zones and ports that it serves.
 
-use crate::diagnostic::msg;
-use std::net::IpAddr;
-
 use super::{ParseError, Token};
+use crate::diagnostic::msg;
+use crate::k8s::cidr::Cidr;
 
 /// A key of a Corefile server block, such as `example.org:53`: a zone and port that the block serves.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,16 +111,11 @@ fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     Ok((host, port))
 }
 
+/// Unlike Kubernetes, CoreDNS accepts leading zeros in the prefix length.
 fn is_cidr(text: &str) -> bool {
     let Some((address, length)) = text.split_once('/') else { return false };
-    let is_number = !length.is_empty() && length.bytes().all(|byte| byte.is_ascii_digit());
-    match (address.parse::<IpAddr>(), length.parse::<u32>()) {
-        (Ok(address), Ok(length)) if is_number => {
-            let address_bits = if address.is_ipv4() { 32 } else { 128 };
-            length <= address_bits
-        }
-        _ => false,
-    }
+    !length.starts_with('+')
+        && length.parse::<u8>().is_ok_and(|length| Cidr::parse(&format!("{address}/{length}")).is_some())
 }
 
 /// Appends a dot to `name`, unless the name already ends with an unescaped dot.
