@@ -33,10 +33,7 @@ impl EmbeddedText {
 /// Embeds a file that build.rs lists. The arguments are the parts of its path, from the root of the package.
 macro_rules! embed {
     ($($path:literal),+) => {{
-        #[cfg(not(feature = "compressed-text"))]
-        let file = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $($path),+));
-        #[cfg(feature = "compressed-text")]
-        #[allow(clippy::unreadable_literal, reason = "generated code")]
+        #[allow(clippy::unreadable_literal, clippy::unicode_not_nfc, reason = "generated code")]
         let file = include!(concat!(env!("OUT_DIR"), "/", $($path),+));
         $crate::embedded::EmbeddedText(file)
     }};

@@ -56,7 +56,7 @@ fn every_message_template_has_a_translation() {
     let untranslated: Vec<&String> =
         templates.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
     // The lower bound guards against a source scan that finds nothing.
-    assert!(templates.len() > 300 && untranslated.is_empty(), "add them to diagnostics.txt:\n{untranslated:#?}");
+    assert!(templates.len() > 300 && untranslated.is_empty(), "add them to diagnostics.po:\n{untranslated:#?}");
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn help_is_translated() {
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
     let is_in_chinese = |text: &str| !text.is_ascii() && is_chinese(text);
     let untranslated: Vec<&str> = last_columns.filter(|text| !is_in_chinese(text) && !is_command(text)).collect();
-    assert!(untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
+    assert!(untranslated.is_empty(), "add them to cli.po:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn help_and_usage_errors_have_translations() {
     untranslated.sort_unstable();
     untranslated.dedup();
     // The lower bound guards against commands that print nothing.
-    assert!(text.len() > 20_000 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
+    assert!(text.len() > 20_000 && untranslated.is_empty(), "add them to cli.po:\n{}", untranslated.join("\n"));
 }
 
 /// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
@@ -181,7 +181,7 @@ fn prompts_and_hints_have_translations() {
     let has_translation = |column: &str| is_translated(column) || column.splitn(2, "; ").all(is_translated);
     let untranslated: Vec<&str> = prose.filter(|column| !has_translation(column)).collect();
     // The lower bound guards against commands that print nothing.
-    assert!(text.lines().count() > 40 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
+    assert!(text.lines().count() > 40 && untranslated.is_empty(), "add them to cli.po:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn addresses_are_explained_in_chinese() {
     // "Prometheus" is a product name and needs no translation.
     let untranslated: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_translated(text)).collect();
     // The lower bound guards against commands that print nothing.
-    assert!(text.len() > 5_000 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
+    assert!(text.len() > 5_000 && untranslated.is_empty(), "add them to cli.po:\n{}", untranslated.join("\n"));
 }
 
 #[test]

@@ -1,4 +1,5 @@
 import { defineConfig } from "vite";
+import { catalogues } from "./build/catalogues.mjs";
 import { presets } from "./build/presets.mjs";
 
 /**
@@ -33,6 +34,7 @@ export default defineConfig(({ command }) => ({
   worker: { format: "es" },
   server: { fs: { allow: [path("..")] } },
   plugins: [
+    catalogues(),
     presets(),
     {
       name: "policy",

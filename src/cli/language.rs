@@ -4,7 +4,7 @@ use clap::{Arg, Command};
 
 use crate::cli::io;
 use crate::diagnostic::Message;
-use crate::i18n::{Language, chinese};
+use crate::i18n::{Language, Localized, chinese};
 use crate::output::report::Translator;
 
 fn is_chinese() -> bool {
@@ -14,6 +14,11 @@ fn is_chinese() -> bool {
 /// Returns the translator for reports and tables.
 pub(crate) fn translator() -> Translator {
     Translator::new(io::language())
+}
+
+/// Returns a short text or template with its translation from labels.po.
+pub(crate) fn label(english: &'static str) -> Localized {
+    Localized(english, chinese::label(english).unwrap_or(english))
 }
 
 /// Translates a message; `None` if it stays in English.

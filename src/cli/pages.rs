@@ -6,42 +6,19 @@ use crate::embedded::{EmbeddedText, embed};
 use crate::i18n::Language;
 use crate::i18n::chinese;
 
-/// Embeds the generated English and Chinese documentation pages of the listed lint rules.
-macro_rules! pages {
-    ($($number:literal)+) => {
-        /// Each entry is (code number, English page, Chinese page).
-        const PAGES: &[(u16, EmbeddedText, EmbeddedText)] = &[$((
-            $number,
-            embed!("docs/rules/RMQ", $number, ".md"),
-            embed!("docs/zh/rules/RMQ", $number, ".md"),
-        )),+];
-    };
-}
-
-// `cargo xtask codegen` writes this list.
-pages! {
-    201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 339 340 341 342 401 402 403 404 405 406
-    407 408 409 412 413 416 417 418 501 502 503 504 505 506 507 508 522 601 602 603 604 607 608 609 610
-    701 702 707 708 709 710 711 712 713 801 802 803 804 805 806 807 808 809 810 811 812 813 814 815 816
-    817
-}
-
-/// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
-const LINT_PAGES: [EmbeddedText; 2] = [embed!("docs/lint.md"), embed!("docs/zh/lint.md")];
+/// Each rule's code, English page and Chinese page. build.rs lists docs/rules.
+const PAGES: &[(&str, EmbeddedText, EmbeddedText)] = include!(concat!(env!("OUT_DIR"), "/rule_pages.rs"));
 
 /// Returns the documentation of a diagnostic code or lint rule name, or `None` if `name` is neither.
 ///
-/// Uses the rule's own page, else its section in the lint reference, else the description in `diagnostic::code`.
+/// Uses the rule's page, else the description in `diagnostic::code`.
 pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     let code = lint::find_code(name)?;
     let (heading, number) = (code.to_string(), code.number);
-    if let Some((_, english, chinese)) = PAGES.iter().find(|(page_number, ..)| *page_number == number) {
-        return Some(language.pick(english.text(), chinese.text()).to_owned());
-    }
-    let [english, chinese] = LINT_PAGES.map(EmbeddedText::text);
-    let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&heading));
-    if let Some(section) = section {
-        return Some(format!("{}\n", section.trim_end()));
+    if let Some((_, english, chinese)) = PAGES.iter().find(|(page_code, ..)| *page_code == heading) {
+        let page = language.pick(english.text(), chinese.text());
+        // The page of a manifest rule is one paragraph, so its title needs no markup.
+        return Some(if lint::CODES.contains(&code) { page.trim_start_matches("# ") } else { page }.to_owned());
     }
     let mut descriptions = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
     let (code, description) = descriptions.find(|(code, _)| code.number == number)?;

@@ -3,7 +3,7 @@
 //! Ranges: 0xx the input of `rmq`, 1xx any manifest, 2xx name server, 3xx broker, 4xx controller and peers,
 //! 5xx proxy and listeners, 6xx storage, 7xx security, 8xx a running cluster (`rmq status`).
 //!
-//! The doc comment of each code is output: `rmq explain` prints it, and it is the key in i18n/chinese/codes.txt.
+//! The doc comment of each code is output: `rmq explain` prints it, and it is the key in i18n/chinese/codes.po.
 
 use std::fmt;
 

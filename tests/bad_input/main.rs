@@ -54,7 +54,7 @@ fn error_output_is_translated_to_chinese() {
             ["error[", "warning[", "info[", "= note: ", "= help: "].iter().any(|prefix| line.starts_with(prefix))
         });
         let english: Vec<&str> = messages.filter(|line| !is_chinese(line)).collect();
-        assert!(english.is_empty(), "{}, add them to diagnostics.txt:\n{}", case.name, english.join("\n"));
+        assert!(english.is_empty(), "{}, add them to diagnostics.po:\n{}", case.name, english.join("\n"));
     }
 }
 

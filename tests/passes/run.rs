@@ -35,11 +35,11 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let result = pipeline::post_render(&sources, source, config, &release);
     // These two translation hooks only assert that a Chinese translation exists. The report stays in English.
     let check_text = |english: &str| {
-        assert!(is_translated(english), "add it to cli.txt: {english}");
+        assert!(is_translated(english), "add it to cli.po: {english}");
         None
     };
     let check_message = |sentence: &Message| {
-        assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to cli.txt: {sentence}");
+        assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to cli.po: {sentence}");
         Some(sentence.to_string())
     };
     let report = report::text_in(&sources, &result, Translator { text: check_text, sentence: check_message });

@@ -7,6 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build } from "vite";
+import { catalogues } from "./catalogues.mjs";
 import { presets } from "./presets.mjs";
 
 const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
@@ -21,7 +22,7 @@ async function bundle(entry, plugins = []) {
     // The single-file build cannot fetch anything later, so it starts with the full module.
     resolve: { alias: { "rmq-engine/start": `${target}/engine/whole`, "rmq-engine": `${target}/engine` } },
     define: { __ONE_FILE__: "true", "import.meta.url": "''" },
-    plugins: [...plugins, presets()],
+    plugins: [...plugins, catalogues(), presets()],
     build: {
       write: false,
       target: "es2022",

@@ -6,3 +6,9 @@ declare module "virtual:presets" {
   const names: readonly [string, string, string][];
   export default names;
 }
+
+/** The English templates of a gettext PO file, each with its translation. */
+declare module "*.po" {
+  const entries: readonly [string, string][];
+  export default entries;
+}

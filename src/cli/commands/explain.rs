@@ -7,8 +7,9 @@ use crate::cli::emit::Session;
 use crate::cli::{client_errors, io, pages};
 
 use crate::analysis::lint;
+use crate::cli::language::label;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
-use crate::i18n::{Language, Localized};
+use crate::i18n::Language;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
 
@@ -149,32 +150,32 @@ fn describe_key(
 ) -> String {
     let mut lines = vec![format!("{} ({file_name})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
-        lines.push(Localized(english, chinese).text(language).to_owned());
+        lines.push(language.pick(english, chinese).to_owned());
     }
     let value_type = match key.kind {
-        KeyType::Bool => Localized("true or false", "true 或 false").text(language).to_owned(),
-        KeyType::Int | KeyType::Long => Localized("an integer", "整数").text(language).to_owned(),
-        KeyType::Double => Localized("a number", "数字").text(language).to_owned(),
+        KeyType::Bool => label("true or false").text(language).to_owned(),
+        KeyType::Int | KeyType::Long => label("an integer").text(language).to_owned(),
+        KeyType::Double => label("a number").text(language).to_owned(),
         KeyType::Enum(choices) => choices.names().collect::<Vec<_>>().join(", "),
-        KeyType::String => Localized("text", "文本").text(language).to_owned(),
+        KeyType::String => label("text").text(language).to_owned(),
     };
     let default = match key.default {
-        DefaultValue::Value("") | DefaultValue::Null => Localized("none", "无").text(language),
+        DefaultValue::Value("") | DefaultValue::Null => label("none").text(language),
         DefaultValue::Value(text) => text,
-        DefaultValue::Computed => Localized("depends on the host", "取决于主机").text(language),
+        DefaultValue::Computed => label("depends on the host").text(language),
     };
     let format_bound = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
     let versions =
         keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
-            (None, None) => Localized("all supported versions", "所有支持的版本").text(language).to_owned(),
+            (None, None) => label("all supported versions").text(language).to_owned(),
             (first, last) => format!("{} – {}", format_bound(first), format_bound(last)),
         });
     let versions: Vec<String> = versions.collect();
-    lines.push(Localized("type: {}", "类型: {}").format(language, &[&value_type]));
+    lines.push(label("type: {}").format(language, &[&value_type]));
     if let Some(table) = table {
-        let line = Localized("default in {}: {}", "默认值，版本 {}: {}");
+        let line = label("default in {}: {}");
         lines.push(line.format(language, &[&table.version().to_string(), default]));
     }
-    lines.push(Localized("versions: {}\n", "版本: {}\n").format(language, &[&versions.join(", ")]));
-    lines.join("\n")
+    lines.push(label("versions: {}").format(language, &[&versions.join(", ")]));
+    lines.join("\n") + "\n"
 }

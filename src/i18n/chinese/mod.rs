@@ -1,18 +1,19 @@
 //! The Chinese message catalogue.
 //!
-//! An entry is two lines: the English template exactly as it is in the code, and its translation. `{}` is a
-//! placeholder. A translation that reorders the arguments numbers them: `{1}`, `{0}`.
+//! The files are gettext PO files, which build.rs reads. A `msgid` is the English template exactly as it is in the
+//! code. `{}` is a placeholder. A translation that reorders the arguments numbers them: `{1}`, `{0}`.
 //!
 //! | file | messages |
 //! |---|---|
-//! | diagnostics.txt | diagnostics; the web UI also loads this file |
-//! | connectors.txt | templates that only join other messages; the web UI also loads this file |
-//! | manifest_rules.txt | lint rules that check only manifests, so that the web UI need not load them early |
-//! | cli.txt | `--help`, usage errors, prompts, tables and reports |
-//! | plan.txt, import.txt | `rmq plan` and `rmq import` |
-//! | status.txt | the findings and the report of `rmq status`; the web UI also loads this file |
-//! | clap.txt | the text that clap generates |
-//! | codes.txt | the descriptions of the codes in `diagnostic::code` |
+//! | diagnostics.po | diagnostics; the web UI also loads this file |
+//! | connectors.po | templates that only join other messages; the web UI also loads this file |
+//! | manifest_rules.po | lint rules that check only manifests, so that the web UI need not load them early |
+//! | cli.po | `--help`, usage errors, prompts, tables and reports |
+//! | plan.po, import.po | `rmq plan` and `rmq import` |
+//! | status.po | the findings and the report of `rmq status`; the web UI also loads this file |
+//! | labels.po | the short texts of `rmq explain KEY` and of the summary of `rmq lint` |
+//! | clap.po | the text that clap generates |
+//! | codes.po | the descriptions of the codes in `diagnostic::code` |
 
 mod matcher;
 
@@ -25,29 +26,28 @@ use crate::embedded::{EmbeddedText, embed};
 pub(crate) use matcher::translate_clap;
 pub use matcher::translate_formatted;
 
-const CLAP_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/clap.txt");
+const CLAP_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/clap.po");
 
-/// The catalogue files whose templates may be matched against text that is already formatted. Each file alternates
-/// English and Chinese lines.
+/// The catalogue files whose templates may be matched against text that is already formatted.
 const TRANSLATION_TABLES: [EmbeddedText; 6] = [
-    embed!("src/i18n/chinese/diagnostics.txt"),
-    embed!("src/i18n/chinese/cli.txt"),
+    embed!("src/i18n/chinese/diagnostics.po"),
+    embed!("src/i18n/chinese/cli.po"),
     CLAP_TRANSLATIONS,
-    embed!("src/i18n/chinese/plan.txt"),
-    embed!("src/i18n/chinese/import.txt"),
-    embed!("src/i18n/chinese/manifest_rules.txt"),
+    embed!("src/i18n/chinese/plan.po"),
+    embed!("src/i18n/chinese/import.po"),
+    embed!("src/i18n/chinese/manifest_rules.po"),
 ];
 
 /// Translations of templates that only join other messages, such as `{}: {}`. They are not in `TRANSLATION_TABLES`,
 /// because the matcher would match them against almost any text.
-const CONNECTOR_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/connectors.txt");
+const CONNECTOR_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/connectors.po");
 
 /// Translations for `rmq status`. They are not in `TRANSLATION_TABLES`, because some are as short as `{} of {}`.
-const STATUS_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/status.txt");
+const STATUS_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/status.po");
 
 /// Translations of the diagnostic code descriptions. The web UI never shows these descriptions. A separate constant
 /// lets the linker omit them from its module.
-const CODE_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/codes.txt");
+const CODE_TRANSLATIONS: EmbeddedText = embed!("src/i18n/chinese/codes.po");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
@@ -110,6 +110,13 @@ pub fn code_description(code: Code) -> Option<&'static str> {
     parse_entries(CODE_TRANSLATIONS).find(|(english, _)| *english == description.trim()).map(|(_, chinese)| chinese)
 }
 
+/// Returns the translation of a label. Labels are kept out of `CATALOGUE`, where words such as `text` would also
+/// translate the arguments of other messages.
+#[cfg(feature = "cli")]
+pub(crate) fn label(english: &str) -> Option<&'static str> {
+    parse_entries(embed!("src/i18n/chinese/labels.po")).find(|(key, _)| *key == english).map(|(_, chinese)| chinese)
+}
+
 /// Returns the translation of a fixed text or of a template. The key must match exactly.
 pub(crate) fn lookup(english: &str) -> Option<&'static str> {
     let index = CATALOGUE.binary_search_by(|(key, _)| (*key).cmp(english)).ok()?;
@@ -159,14 +166,10 @@ fn is_ideograph(ch: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&ch)
 }
 
-/// Parses a catalogue file into pairs of English template and translation.
+/// Returns the pairs of English template and translation in a catalogue. build.rs ends each text with a NUL.
 fn parse_entries(table: EmbeddedText) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let mut lines = table.text().lines().filter(|line| !line.is_empty());
-    std::iter::from_fn(move || {
-        let english = lines.next()?;
-        let chinese = lines.next()?;
-        Some((english, chinese))
-    })
+    let mut texts = table.text().split_terminator('\0');
+    std::iter::from_fn(move || Some((texts.next()?, texts.next()?)))
 }
 
 #[cfg(test)]

@@ -39,7 +39,7 @@ pub fn assert_translated(diagnostic: &Diagnostic) {
     for translated in chinese::translate_diagnostics(&english).iter() {
         let labels = translated.labels.iter().map(|label| &label.text);
         for text in translated.notes.iter().chain(&translated.help).chain([&translated.message]).chain(labels) {
-            assert!(is_chinese(text), "add it to diagnostics.txt: {text}");
+            assert!(is_chinese(text), "add it to diagnostics.po: {text}");
         }
     }
 }

@@ -1,19 +1,12 @@
 /** Translates findings with the library's Chinese message catalogue. This chunk is loaded on demand. */
 
-import connectorCatalogue from "../../../src/i18n/chinese/connectors.txt?raw";
-import messageCatalogue from "../../../src/i18n/chinese/diagnostics.txt?raw";
-import statusCatalogue from "../../../src/i18n/chinese/status.txt?raw";
+import connectorCatalogue from "../../../src/i18n/chinese/connectors.po";
+import messageCatalogue from "../../../src/i18n/chinese/diagnostics.po";
+import statusCatalogue from "../../../src/i18n/chinese/status.po";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 
-/** The catalogues' lines. Each English line is followed by its Chinese translation. */
-const LINES = [messageCatalogue, connectorCatalogue, statusCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
-/** Maps each English line of the catalogues to the Chinese line that follows it. */
-const TRANSLATIONS = new Map<string, string>();
-for (let index = 0; index < LINES.length; index += 2) {
-  const [english = "", chinese = ""] = LINES.slice(index, index + 2);
-  TRANSLATIONS.set(english, chinese);
-}
+const TRANSLATIONS = new Map([...messageCatalogue, ...connectorCatalogue, ...statusCatalogue]);
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
 export function toChinese(english: string, { sentences = [] }: Finding): string {

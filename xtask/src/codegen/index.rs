@@ -60,11 +60,8 @@ fn table_rows(root: &Path, language: Language) -> Result<BTreeMap<u16, String>> 
         let chinese = chinese::code_description(*code).with_context(|| format!("{code} has no translation"))?;
         entries.push((*code, code.to_string(), language.pick(english.trim(), chinese).to_owned()));
     }
-    for code in MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().copied()) {
+    for code in MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().chain(CODES).copied()) {
         entries.push((code, format!("[{code}]({code}.md)"), summary(code)?));
-    }
-    for code in CODES.iter().copied() {
-        entries.push((code, format!("[{code}](../lint.md#rmq{}-{})", code.number, code.name), summary(code)?));
     }
     let rows = entries.into_iter().map(|(code, link, text)| {
         (code.number, format!("| {link} | `{}` | {} |\n", code.name, text.replace('|', "\\|")))

@@ -1,6 +1,5 @@
 //! The files that are generated from the list of lint rules.
 
-use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
@@ -19,8 +18,6 @@ use super::{GeneratedFiles, index};
 
 const RULES_DIR: &str = "src/analysis/lint/rules";
 const STATUS_RULES_DIR: &str = "src/analysis/status/rules";
-/// The source file whose `pages!` call lists the rules that have a documentation page.
-const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
 
 pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     let rules = MODEL_RULES.iter().map(|rule| RuleDocs::read(root, rule.code)).collect::<Result<Vec<_>>>()?;
@@ -33,10 +30,11 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
             let page = format!("# {code} {}\n\n{}", code.name, read_rule_doc(root, *code, language)?);
             files.insert(format!("{directory}/{code}.md"), page);
         }
-        let path = language.pick("docs/lint.md", "docs/zh/lint.md");
-        files.insert(path.to_owned(), with_rule_sections(&read(&root.join(path))?, root, language)?);
+        for code in CODES {
+            let page = format!("# {code} {}\n{}", code.name, read_rule_doc(root, *code, language)?);
+            files.insert(format!("{directory}/{code}.md"), page);
+        }
     }
-    files.insert(EMBEDDED_PAGES_PATH.to_owned(), with_rule_numbers(&read(&root.join(EMBEDDED_PAGES_PATH))?)?);
     Ok(files)
 }
 
@@ -52,26 +50,6 @@ pub(super) fn read_rule_doc(root: &Path, code: Code, language: Language) -> Resu
 /// Returns the name of a rule's Rust module, which is also the name of its directory.
 fn module_name(code: Code) -> String {
     code.name.replace('-', "_")
-}
-
-/// Returns `lint.md` with a new section for each manifest-only rule. Keeps only the text before the first rule.
-fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<String> {
-    let (introduction, _) = page.split_once("\n### RMQ").context("lint.md has no rule section")?;
-    let mut page = introduction.to_owned();
-    for code in CODES {
-        write!(page, "\n### {code} {}\n{}", code.name, read_rule_doc(root, *code, language)?)?;
-    }
-    Ok(page)
-}
-
-/// Replaces the arguments of `pages!` with the numbers of the rules that have a page.
-fn with_rule_numbers(source: &str) -> Result<String> {
-    let (before, rest) = source.split_once("\npages! {\n").context("pages.rs does not call `pages!`")?;
-    let (_, after) = rest.split_once("}\n").context("the call of `pages!` is not closed")?;
-    let codes = MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().copied());
-    let numbers: Vec<String> = codes.map(|code| code.number.to_string()).collect();
-    let lines: Vec<String> = numbers.chunks(25).map(|line| line.join(" ")).collect();
-    Ok(format!("{before}\npages! {{\n    {}\n}}\n{after}", lines.join("\n    ")))
 }
 
 /// Returns the directory of the rule pages in this language, relative to the repository root.

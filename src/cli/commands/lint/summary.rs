@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::analysis::lint::SkippedFile;
+use crate::cli::language::label;
 use crate::diagnostic::{Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
 use crate::output::grouped;
@@ -47,33 +48,20 @@ impl From<SkippedFile> for SkipReason {
 impl SkipReason {
     fn description(self) -> Localized {
         match self {
-            Self::Unreadable => Localized("cannot be read", "无法读取"),
-            Self::InvalidYaml => {
-                Localized("invalid YAML that does not mention RocketMQ", "YAML 无效，且未提及 RocketMQ")
-            }
-            Self::NotText => Localized("not UTF-8, and does not mention RocketMQ", "不是 UTF-8，且未提及 RocketMQ"),
-            Self::Template => Localized(
-                "Helm template; run `helm template CHART | rmq lint -`",
-                "Helm 模板；请运行 `helm template CHART | rmq lint -`",
-            ),
-            Self::Kustomization => Localized(
-                "kustomization; run `kubectl kustomize DIR | rmq lint -`",
-                "kustomization；请运行 `kubectl kustomize DIR | rmq lint -`",
-            ),
-            Self::ChartValues => Localized("values for another chart or tool", "其他 Chart 或工具的配置"),
-            Self::Compose => Localized("Docker Compose file", "Docker Compose 文件"),
-            Self::NestedLink => Localized("linked directory inside a linked directory", "链接目录中的链接目录"),
-            Self::SpecialFile => Localized("not a regular file", "不是普通文件"),
-            Self::Empty => Localized("empty", "空文件"),
-            Self::DuplicateLink => Localized("link to a file that was already checked", "链接指向已检查的文件"),
-            Self::Unrelated => {
-                Localized("not a manifest, values or RocketMQ config file", "不是清单、values 或 RocketMQ 配置文件")
-            }
-            Self::ExcludedDirectory => Localized("hidden or generated directory", "隐藏目录或生成的目录"),
-            Self::OtherExtension => Localized(
-                "not .yaml, .yml, .json, .conf or .properties",
-                "扩展名不是 .yaml、.yml、.json、.conf 或 .properties",
-            ),
+            Self::Unreadable => label("cannot be read"),
+            Self::InvalidYaml => label("invalid YAML that does not mention RocketMQ"),
+            Self::NotText => label("not UTF-8, and does not mention RocketMQ"),
+            Self::Template => label("Helm template; run `helm template CHART | rmq lint -`"),
+            Self::Kustomization => label("kustomization; run `kubectl kustomize DIR | rmq lint -`"),
+            Self::ChartValues => label("values for another chart or tool"),
+            Self::Compose => label("Docker Compose file"),
+            Self::NestedLink => label("linked directory inside a linked directory"),
+            Self::SpecialFile => label("not a regular file"),
+            Self::Empty => label("empty"),
+            Self::DuplicateLink => label("link to a file that was already checked"),
+            Self::Unrelated => label("not a manifest, values or RocketMQ config file"),
+            Self::ExcludedDirectory => label("hidden or generated directory"),
+            Self::OtherExtension => label("not .yaml, .yml, .json, .conf or .properties"),
         }
     }
 }
@@ -91,11 +79,11 @@ impl SkippedPaths {
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&SkipReason, &Vec<String>)| {
             let listed: Vec<&str> = paths.iter().take(MAX_LISTED_PATHS).map(String::as_str).collect();
-            let listed = listed.join(Localized(", ", "、").text(language));
+            let listed = listed.join(language.pick(", ", "、"));
             let omitted_count = paths.len().saturating_sub(MAX_LISTED_PATHS);
             let template = match omitted_count {
-                0 => Localized("Skipped ({}): {}", "已跳过（{}）：{}"),
-                _ => Localized("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
+                0 => label("Skipped ({}): {}"),
+                _ => label("Skipped ({}): {} and {} more"),
             };
             template.format(language, &[reason.description().text(language), &listed, &omitted_count.to_string()])
         };
@@ -121,23 +109,19 @@ pub(super) struct LintCounts<'a> {
 impl LintCounts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
     pub(super) fn summary_line(&self, language: Language) -> String {
-        // `plural` is only the English text. Chinese has no plural, so it reuses the Chinese text of `singular`.
-        let format_count = |number: usize, singular: Localized, plural: &'static str| {
-            let Localized(_, chinese) = singular;
-            let template = if number == 1 { singular } else { Localized(plural, chinese) };
-            template.format(language, &[&number.to_string()])
+        let format_count = |number: usize, singular: &'static str, plural: &'static str| {
+            label(if number == 1 { singular } else { plural }).format(language, &[&number.to_string()])
         };
-        let mut files =
-            vec![format_count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
+        let mut files = vec![format_count(self.checked, "Checked {} file", "Checked {} files")];
         if self.skipped > 0 {
-            files.push(format_count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}"));
+            files.push(format_count(self.skipped, "skipped {}", "skipped {}"));
         }
         let groups = grouped::group_findings(self.findings);
         let mut parts = Vec::new();
         for (severity, singular, plural) in [
-            (Severity::Error, Localized("{} error", "{} 个错误"), "{} errors"),
-            (Severity::Warning, Localized("{} warning", "{} 个警告"), "{} warnings"),
-            (Severity::Info, Localized("{} info", "{} 条提示"), "{} info"),
+            (Severity::Error, "{} error", "{} errors"),
+            (Severity::Warning, "{} warning", "{} warnings"),
+            (Severity::Info, "{} info", "{} info"),
         ] {
             let number = groups.iter().filter(|group| group.first.severity == severity).count();
             if number > 0 {
@@ -146,14 +130,14 @@ impl LintCounts<'_> {
         }
         let locations = self.findings.iter().count();
         if locations == 0 {
-            parts.push(Localized("no findings", "未发现问题").text(language).to_owned());
+            parts.push(label("no findings").text(language).to_owned());
         } else if locations > groups.len() {
-            parts.push(Localized("at {} locations", "共 {} 处").format(language, &[&locations.to_string()]));
+            parts.push(label("at {} locations").format(language, &[&locations.to_string()]));
         }
         if self.ignored > 0 {
-            parts.push(format_count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored"));
+            parts.push(format_count(self.ignored, "{} ignored", "{} ignored"));
         }
-        let comma = Localized(", ", "，").text(language);
-        Localized("{}: {}.", "{}：{}。").format(language, &[&files.join(comma), &parts.join(comma)])
+        let comma = language.pick(", ", "，");
+        label("{}: {}.").format(language, &[&files.join(comma), &parts.join(comma)])
     }
 }
