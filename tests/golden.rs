@@ -1,4 +1,4 @@
-//! Compares the output for every example with `tests/data/golden/`. `RMQ_BLESS=1` updates the files and fails once.
+//! Compares the output for every example with `tests/data/golden/`. `RMQ_BLESS=1` updates the files.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
@@ -62,9 +62,7 @@ fn render_examples() -> Vec<Example> {
 #[test]
 fn examples_match_the_golden_files() {
     let dir = project_root().join("tests/data/golden");
-    let updates_golden_files = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut expected_paths = Vec::new();
-    let mut changed = Vec::new();
     let examples = render_examples();
     let minimal = examples.iter().find(|example| example.name == "minimal").unwrap();
     for example in &examples {
@@ -76,36 +74,13 @@ fn examples_match_the_golden_files() {
             outputs.push(("smoke-test.yaml", example.smoke_test_yaml()));
         }
         for (extension, text) in outputs {
-            let text = mask_agent_build(&text);
             let path = dir.join(format!("{}.{extension}", example.name));
-            let matches_golden = std::fs::read_to_string(&path).is_ok_and(|golden| golden == text);
-            if !matches_golden {
-                changed.push(format!("{}: {}", path.display(), describe_first_mismatch(&path, &text)));
-                if updates_golden_files {
-                    std::fs::write(&path, &text).unwrap();
-                }
-            }
+            casebook::assert_golden(&path, &mask_agent_build(&text));
             expected_paths.push(path);
         }
     }
     let stale: Vec<PathBuf> = sorted_paths(&dir).into_iter().filter(|path| !expected_paths.contains(path)).collect();
-    let hint = if updates_golden_files { "updated: review the diff, then run again" } else { "RMQ_BLESS=1 updates" };
-    assert!(changed.is_empty(), "{hint}\n{}", changed.join("\n"));
     assert!(stale.is_empty(), "files that no example needs: {stale:?}");
-}
-
-/// Describes the first line in which `text` differs from the golden file.
-fn describe_first_mismatch(path: &Path, text: &str) -> String {
-    let golden = std::fs::read_to_string(path).unwrap_or_default();
-    let golden_lines: Vec<&str> = golden.lines().collect();
-    let actual_lines: Vec<&str> = text.lines().collect();
-    for index in 0..golden_lines.len().max(actual_lines.len()) {
-        let (expected, actual) = (golden_lines.get(index), actual_lines.get(index));
-        if expected != actual {
-            return format!("line {}: expected {expected:?}, found {actual:?}", index + 1);
-        }
-    }
-    "only the line breaks differ".to_owned()
 }
 
 #[test]

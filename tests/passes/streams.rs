@@ -1,6 +1,6 @@
 //! Golden tests on third-party charts: `NAME.yaml` gives `NAME.hardened.yaml` and `NAME.report.txt`.
 //!
-//! `RMQ_BLESS=1` updates the output files and fails once.
+//! `RMQ_BLESS=1` updates the output files.
 
 use std::path::{Path, PathBuf};
 
@@ -33,22 +33,11 @@ fn read_input_streams() -> Vec<(String, String)> {
 
 #[test]
 fn hardened_streams_match_the_golden_files() {
-    let updates_golden_files = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
-    let mut changed = Vec::new();
     for (name, stream) in read_input_streams() {
         let output = harden(&stream);
-        for (extension, text) in [("hardened.yaml", &output.text), ("report.txt", &output.report)] {
-            let path = streams_dir().join(format!("{name}.{extension}"));
-            let matches_golden = std::fs::read_to_string(&path).is_ok_and(|golden| golden == *text);
-            if !matches_golden {
-                changed.push(path.display().to_string());
-                if updates_golden_files {
-                    std::fs::write(&path, text).unwrap();
-                }
-            }
-        }
+        casebook::assert_golden(streams_dir().join(format!("{name}.hardened.yaml")), &output.text);
+        casebook::assert_golden(streams_dir().join(format!("{name}.report.txt")), &output.report);
     }
-    assert!(changed.is_empty(), "RMQ_BLESS=1 updates\n{}", changed.join("\n"));
 }
 
 #[test]

@@ -67,11 +67,7 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-/// Compares a text with a golden file, or updates the file if `RMQ_BLESS` is set.
+/// Compares a text with a golden file, apart from the hashes of the agent's build.
 fn assert_golden(path: &str, actual: &str) {
-    let actual = support::mask_agent_build(actual);
-    if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")), &actual).unwrap();
-    }
-    assert_eq!(actual, read(path));
+    casebook::assert_golden(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")), &support::mask_agent_build(actual));
 }

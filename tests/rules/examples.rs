@@ -20,8 +20,5 @@ fn example_findings_match_the_golden_file() {
             let _ = writeln!(actual, "  {}", outcome.format_concise(finding));
         }
     }
-    if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(project_path(FINDINGS_PATH), &actual).unwrap();
-    }
-    assert_eq!(actual, read(FINDINGS_PATH));
+    casebook::assert_golden(project_path(FINDINGS_PATH), &actual);
 }

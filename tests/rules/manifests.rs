@@ -109,11 +109,8 @@ fn manifests_have_the_findings_of_their_values() {
         let run = lint(render_without_lint(&read(&format!("examples/{name}"))));
         let _ = write!(report, "examples/{name}\n{}", run.format_findings());
     }
-    if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(project_path(FINDINGS_PATH), &report).unwrap();
-    }
     assert!(mismatches.is_empty(), "{mismatches:#?}\n{report}");
-    assert_eq!(report, read(FINDINGS_PATH));
+    casebook::assert_golden(project_path(FINDINGS_PATH), &report);
 }
 
 #[test]

@@ -282,13 +282,12 @@ fn kubernetes_reads_back_what_is_written() {
     let nodes = round_trip_documents();
     let edited = crate::editing::edited_texts();
     let written: Vec<String> = nodes.iter().flat_map(write_in_all_styles).chain(edited.iter().cloned()).collect();
-    let path = fixture_path("written/streams.json");
-    if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(&path, serde_json::to_string_pretty(&written).unwrap() + "\n").unwrap();
-    }
-    let recorded: Vec<String> = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
-    assert!(recorded == written, "the writer changed: run with RMQ_BLESS=1, then `cargo xtask go-oracle --bless`");
-    // answers.json holds the recorded result of Kubernetes' parser for each written text.
+    casebook::assert_golden(
+        fixture_path("written/streams.json"),
+        &(serde_json::to_string_pretty(&written).unwrap() + "\n"),
+    );
+    // answers.json holds the recorded result of Kubernetes' parser for each written text. After a change of the
+    // writer, `cargo xtask go-oracle --bless` updates it.
     let results: Vec<String> =
         serde_json::from_str(&std::fs::read_to_string(fixture_path("written/answers.json")).unwrap()).unwrap();
     let edited_values = edited.iter().map(|text| serde_json::to_value(parse_yaml(text)).unwrap());

@@ -1,5 +1,5 @@
-//! `cargo xtask codegen`: generates the rule and values documentation in both languages. It also generates the rule
-//! lists in Rust code, the version in `plugin.yaml`, and some files of the Helm chart.
+//! `cargo xtask codegen`: generates the rule and values documentation in both languages. It also generates the
+//! version in `plugin.yaml`, and some files of the Helm chart.
 //!
 //! The sources are `doc.md`, `bad.yaml` and `bad*.snap` in each rule's directory, and the field table. `--check`
 //! compares instead of writing.

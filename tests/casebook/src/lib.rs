@@ -15,11 +15,14 @@
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
 
 pub mod faults;
+mod golden;
 pub mod markdown;
 
 use std::fmt::Write as _;
 use std::io;
 use std::path::{Path, PathBuf};
+
+pub use golden::{assert_golden, updates_golden_files};
 
 /// The marker written after a text that has no final newline, as in a git diff.
 const NO_FINAL_NEWLINE: &str = "\n\\ No newline at end of file";
@@ -72,24 +75,20 @@ pub fn read(path: &Path) -> io::Result<Vec<Case>> {
 
 /// Replaces the cases of a file, and keeps its description.
 pub fn write(path: &Path, cases: &[Case]) -> io::Result<()> {
-    let file = std::fs::read_to_string(path)?;
-    let description = file.split("\n== ").next().unwrap_or_default();
-    std::fs::write(path, cases.iter().fold(description.to_owned(), |file, case| file + &case.serialize()))
+    std::fs::write(path, with_cases(&std::fs::read_to_string(path)?, cases))
 }
 
-/// Asserts that the file contains exactly these cases. If `RMQ_BLESS` is set, an outdated file is rewritten. The
-/// assertion still fails in that run, and passes in the next.
-///
-/// # Panics
-/// Panics if the cases differ from the file. The message lists the new and changed cases.
+fn with_cases(file: &str, cases: &[Case]) -> String {
+    let description = file.split("\n== ").next().unwrap_or_default();
+    cases.iter().fold(description.to_owned(), |file, case| file + &case.serialize())
+}
+
+/// Asserts that the file contains exactly these cases, in any spelling of their escapes. See [`assert_golden`].
+#[track_caller]
 pub fn assert_matches(path: &Path, cases: &[Case]) {
-    let recorded = read(path).unwrap_or_default();
-    let changed: String = cases.iter().filter(|case| !recorded.contains(case)).map(Case::serialize).collect();
-    if recorded != cases && std::env::var_os("RMQ_BLESS").is_some() {
-        let result = write(path, cases);
-        assert!(result.is_ok(), "{}: {result:?}", path.display());
+    if read(path).unwrap_or_default() != cases {
+        assert_golden(path, &with_cases(&std::fs::read_to_string(path).unwrap_or_default(), cases));
     }
-    assert!(recorded == cases, "cases that differ from {}:\n{changed}", path.display());
 }
 
 /// Returns the first line and the text below it, both unescaped.

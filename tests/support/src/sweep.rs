@@ -6,7 +6,7 @@ const SEED: u64 = 0x726d_7131;
 
 /// Returns true if sweeps run every case. Updating a golden file also needs every case.
 pub fn is_exhaustive() -> bool {
-    std::env::var_os("RMQ_SWEEP").is_some_and(|value| value == "all") || std::env::var_os("RMQ_BLESS").is_some()
+    std::env::var_os("RMQ_SWEEP").is_some_and(|value| value == "all") || casebook::updates_golden_files()
 }
 
 /// Returns all cases or a sample, in their order. The sample is the same in every run, and includes the first case.

@@ -103,13 +103,7 @@ fn generate_schema_table() -> String {
 #[test]
 fn the_schema_table_matches_k8s_openapi() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/k8s/schema/types.txt");
-    let expected = generate_schema_table();
-    if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(path, &expected).unwrap();
-    }
-    let actual = std::fs::read_to_string(path).unwrap_or_default();
-    let differs = actual.lines().zip(expected.lines()).find(|(actual, expected)| actual != expected);
-    assert!(actual == expected, "{path} is out of date, first at {differs:?}; RMQ_BLESS=1 updates it");
+    casebook::assert_golden(path, &generate_schema_table());
 }
 
 #[test]

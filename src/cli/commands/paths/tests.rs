@@ -97,15 +97,7 @@ fn path_usage(arg: &Arg) -> &'static str {
     kind
 }
 
-/// With `RMQ_BLESS` set, this test first regenerates the committed file.
 #[test]
-#[expect(clippy::disallowed_methods, reason = "the test reads and writes a file")]
 fn launcher_arg_list_is_up_to_date() {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(ARG_LIST_PATH);
-    let list = generate_arg_list();
-    if std::env::var("RMQ_BLESS").is_ok() {
-        std::fs::write(&path, &list).expect("the list is written");
-    }
-    let committed = std::fs::read_to_string(&path).expect("the list of the launcher");
-    assert_eq!(committed, list, "{ARG_LIST_PATH} is old: RMQ_BLESS=1 cargo test --lib");
+    casebook::assert_golden(std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(ARG_LIST_PATH), &generate_arg_list());
 }
