@@ -13,10 +13,12 @@ use sha2::{Digest, Sha256};
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// The files and directories that `embed!` can name.
-const EMBEDDED_PATHS: [&str; 10] = [
+const EMBEDDED_PATHS: [&str; 12] = [
     "docs/client-errors.md",
+    "docs/metrics.md",
     "docs/rules",
     "docs/zh/client-errors.md",
+    "docs/zh/metrics.md",
     "docs/zh/rules",
     "src/i18n/chinese",
     "src/k8s/schema/types.txt",

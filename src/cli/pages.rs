@@ -1,4 +1,4 @@
-//! The documentation of each code, for `rmq explain` and SARIF.
+//! The documentation of each code and alert, for `rmq explain` and SARIF.
 
 use crate::analysis::lint;
 use crate::diagnostic::code;
@@ -29,6 +29,19 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     Some(format!("{code} {}\n{}\n{label}{fix}\n", code.name, problem.trim_end()))
 }
 
+/// Returns the runbook of an alert: its section of docs/metrics.md, and the paragraph that precedes all runbooks.
+pub(crate) fn runbook(alert: &str, language: Language) -> Option<String> {
+    let [english, chinese] = [embed!("docs/metrics.md"), embed!("docs/zh/metrics.md")].map(EmbeddedText::text);
+    let mut sections = language.pick(english, chinese).split("\n### ");
+    let (_, conventions) = sections.next()?.trim_end().rsplit_once('\n')?;
+    let (title, rest) =
+        sections.filter_map(|section| section.split_once('\n')).find(|(title, _)| title.eq_ignore_ascii_case(alert))?;
+    let steps = rest.split("\n## ").next()?.trim();
+    // A link is relative to the page, which a reader at a terminal does not see.
+    let steps = steps.replace("](", language.pick("](docs/", "](docs/zh/"));
+    Some(format!("{title}\n\n{conventions}\n\n{steps}\n"))
+}
+
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
@@ -42,6 +55,24 @@ pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_alert_has_a_runbook_of_its_own_in_both_languages() {
+        let alerts = embed!("templates/monitoring/alerts.yaml").text().lines();
+        let alerts: Vec<&str> = alerts.filter_map(|line| line.trim().strip_prefix("- name: ")).collect();
+        assert!(alerts.len() > 10);
+        for alert in alerts {
+            for language in [Language::English, Language::Chinese] {
+                let text = runbook(&alert.to_lowercase(), language).unwrap_or_default();
+                assert!(text.starts_with(alert) && text.contains("PVC") && !text.contains("\n#"), "{alert}: {text}");
+                assert!(!text.contains("Grafana") && !text.contains("/#"), "{alert}: {text}");
+                for other in text.split("`rmq explain R").skip(1).filter_map(|rest| rest.split('`').next()) {
+                    let other = format!("R{other}");
+                    assert!(runbook(&other, language).or_else(|| documentation(&other, language)).is_some(), "{other}");
+                }
+            }
+        }
+    }
 
     #[test]
     fn every_code_has_a_page_with_a_fix_in_both_languages() {

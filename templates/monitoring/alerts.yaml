@@ -75,7 +75,7 @@
     > 0.${almostFullPercent}
   summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at ${fullPercent}%."
   summaryZh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 ${fullPercent}% 时 Broker 不再接收消息。"
-  command: kubectl -n ${namespace} exec ${firstBroker} -- df -h ${storePath}
+  command: kubectl -n ${namespace} describe pvc {{ $labels.persistentvolumeclaim }}
 
 # In a new store, every message is young. The next two alerts therefore also require evidence of deletion: the oldest
 # message became younger, or the disk is filling up.

@@ -15,11 +15,12 @@ use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table}
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "explain",
-    about: "Explain an error code, a RocketMQ config key or a client error",
+    about: "Explain an error code, an alert, a RocketMQ config key or a client error",
     examples: "\
 Examples:
   {program} explain RMQ601
   {program} explain \"CODE: 14\"
+  {program} explain RocketMQNoMaster
   {program} explain brokerIP1
   {program} explain broker.conf haListenPort --version 4.9.7",
     define,
@@ -38,13 +39,14 @@ fn define(command: Command) -> Command {
     let arguments = Arg::new("word").value_name("CODE|KEY|ERROR").num_args(1..).required(true);
     let version_help = "RocketMQ version; default: the latest supported version";
     command.args([
-        arguments
-            .help("A code such as RMQ601, a rule name, a client error, or a config key with an optional file name"),
+        arguments.help(
+            "A code such as RMQ601, a rule name, an alert, a client error, or a config key with an optional file name",
+        ),
         flags::option("version", "VERSION", version_help),
     ])
 }
 
-/// Explains the arguments as a code or rule name, or else as a config key. If both fail, looks them up as a client
+/// Explains the arguments as a code, rule name or alert, or else as a config key. If both fail, looks them up as a client
 /// error.
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (arguments, language) = (string_args(matches, "word"), io::language());
@@ -52,7 +54,7 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
         // A first word such as `java.lang.Exception:` starts a client error, and is not a file name.
         [file, key] if file.contains('.') && !file.ends_with(':') => parse_config_file_name(file)
             .and_then(|file| explain_key(&[file], key, parse_version_flag(matches)?, language)),
-        [name] => match pages::documentation(name, language) {
+        [name] => match pages::documentation(name, language).or_else(|| pages::runbook(name, language)) {
             Some(page) => Ok(page),
             // Text with spaces, or such as `CODE: 14`, cannot be a config key.
             None if key_name(name).contains(' ') || key_name(name).eq_ignore_ascii_case("code") => {

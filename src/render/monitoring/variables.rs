@@ -111,8 +111,6 @@ impl Variables {
         let full_percent: u32 = cluster.brokers.config_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
         self.set("fullPercent", &full_percent);
         self.set("almostFullPercent", &(full_percent - ALERT_MARGIN_PERCENT));
-        self.set("firstBroker", &naming::pod(&naming::broker_group(&cluster.release.name, 0), 0));
-        self.set("storePath", &cluster.groups.first().map_or("/", |group| &group.store_path));
 
         let retention = Retention::new(cluster);
         // One deletion batch removes the oldest part of the store. Messages are at risk from four fifths of the age at
