@@ -138,7 +138,7 @@ pub fn delete_pod_gracefully(
 
 /// Performs a rolling restart of a component, and waits until it completes.
 ///
-/// It first waits until all Pods are available, as docs/modes.md advises.
+/// It first waits until all Pods are available, as docs/guides/restart.md advises.
 pub fn rolling_restart(release: &Release, component: &str) -> Result<()> {
     await_rollout(release, component)?;
     kubectl_rollout(release, component, &["restart"])?;
