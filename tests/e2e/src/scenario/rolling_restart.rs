@@ -71,7 +71,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.verify(measured)
 }
 
-/// Checks that the restart procedure of docs/guides/restart.md blocks while a broker is down, and that sending continues.
+/// Checks that the procedure of docs/guides/restart.md blocks while a broker is down, and that sending continues.
 fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) -> Result<()> {
     let down_broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
     traffic.record_fault(&format!("{} is down, and a restart waits for it", down_broker.name))?;
