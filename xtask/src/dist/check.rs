@@ -104,23 +104,21 @@ fn add_missing_dll(program: &Path) -> Result<()> {
 fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
-        let mut code_blocks = casebook::markdown::blocks(&text, "sh").into_iter();
-        let documented = code_blocks
-            .find(|block| block.starts_with("tar "))
-            .with_context(|| format!("{page} installs no archive"))?;
+        let mut scripts = casebook::markdown::blocks(&text, "sh");
+        scripts.retain(|block| block.contains("~/.local/bin"));
+        ensure!(scripts.len() == 2, "{page} must install rmq and kubectl-rmq");
         let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/installed"))?;
         for entry in std::fs::read_dir(&artifacts.dir)? {
             let path = entry?.path();
             symlink(&path, dir.join(path.file_name().unwrap_or_default()))?;
         }
-        // Install into a scratch directory instead of this machine's /usr/local/bin.
-        let bin = dir.join("bin");
-        std::fs::create_dir_all(&bin)?;
-        let script = documented.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
-        let mut shell = Command::new("sh");
-        shell.args(["-e", "-c", &script]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&dir);
-        let stdout = String::from_utf8(process::output(&mut shell)?)?;
-        ensure!(stdout.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{stdout}");
+        for script in scripts {
+            let mut shell = Command::new("sh");
+            shell.args(["-e", "-c", script]).current_dir(&dir).env("HOME", &dir);
+            shell.env("PATH", format!("{}/.local/bin:/usr/bin:/bin", dir.display()));
+            let stdout = String::from_utf8(process::output(&mut shell)?)?;
+            ensure!(stdout.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{stdout}");
+        }
     }
     Ok(())
 }

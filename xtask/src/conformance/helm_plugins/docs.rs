@@ -1,4 +1,4 @@
-//! Runs the commands in docs/helm-plugins.md verbatim, in a directory with the archives.
+//! Runs the Helm commands in docs/releases.md verbatim, in a directory with the archives.
 
 use std::os::unix::fs::symlink;
 use std::path::Path;
@@ -9,17 +9,17 @@ use super::home::{CommandResult, Helm, HelmVersion};
 use super::{Fixture, archives::PLUGIN_NAMES};
 use crate::{dist, process};
 
-const DOC_PAGE: &str = "docs/helm-plugins.md";
+const DOC_PAGE: &str = "docs/releases.md";
 /// The platform in the documented archive names.
 const DOCUMENTED_PLATFORM: &str = "linux-amd64";
 
 /// Runs the code blocks of each section, using the Helm version that the section's heading names.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
-    check_archive_names(&page)?;
     for (version, heading) in [(HelmVersion::Three, "## In Helm 3\n"), (HelmVersion::Four, "## In Helm 4\n")] {
         let (_, section) = page.split_once(heading).with_context(|| format!("{DOC_PAGE} has no section {heading}"))?;
         let section = section.split("\n## ").next().unwrap_or_default();
+        check_archive_names(section)?;
         let blocks: Vec<&str> = casebook::markdown::blocks(section, "sh");
         ensure!(blocks.len() == 2, "expected two blocks under {heading}, found {}", blocks.len());
         let helm = Helm::new(version, "page")?;
@@ -31,10 +31,10 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// Checks that the page names only archives that the current `rmq` version builds.
-fn check_archive_names(page: &str) -> Result<()> {
+/// Checks that a section names only archives that the current `rmq` version builds.
+fn check_archive_names(section: &str) -> Result<()> {
     let is_separator = |character: char| character.is_whitespace() || character == '/' || character == '`';
-    for name in page.split(is_separator).filter(|word| word.contains(".tgz")) {
+    for name in section.split(is_separator).filter(|word| word.contains(".tgz")) {
         let is_built = PLUGIN_NAMES.iter().any(|plugin| {
             let rest = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION));
             rest == Some(".tgz") || rest == Some(&format!("-{DOCUMENTED_PLATFORM}.tgz"))
