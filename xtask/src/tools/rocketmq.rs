@@ -110,13 +110,18 @@ pub fn fetch_artifact_jars(version: &str, artifacts: &[impl Display]) -> Result<
 }
 
 fn generate_pom(version: &str, artifacts: &[impl Display]) -> String {
-    let dependency = |artifact| {
+    let dependency = |artifact: String| {
+        let exclusions = if artifact == BENCHMARK_ARTIFACT {
+            "<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>"
+        } else {
+            ""
+        };
         format!(
             "<dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-{artifact}</artifactId>\
-             <version>{version}</version></dependency>"
+             <version>{version}</version>{exclusions}</dependency>"
         )
     };
-    let dependencies: String = artifacts.iter().map(dependency).collect();
+    let dependencies: String = artifacts.iter().map(ToString::to_string).map(dependency).collect();
     format!(
         "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\
          <groupId>rmq</groupId><artifactId>judge</artifactId><version>1</version><packaging>pom</packaging>\
@@ -127,12 +132,18 @@ fn generate_pom(version: &str, artifacts: &[impl Display]) -> String {
 /// The RocketMQ versions that the e2e tests run as servers. Every e2e run downloads the first version.
 pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
 
+/// The artifact with RocketMQ's benchmark programs. They need none of the dependencies of its other examples.
+const BENCHMARK_ARTIFACT: &str = "example";
+
 /// Returns the directory with the server and tool jars. It corresponds to `lib` in the official image.
 pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
     let mut artifacts = vec!["namesrv", "broker", "tools"];
     let has_proxy = !version.starts_with('4');
     if has_proxy {
         artifacts.push("proxy");
+    }
+    if version == E2E_SERVER_VERSIONS[1] {
+        artifacts.push(BENCHMARK_ARTIFACT);
     }
     fetch_artifact_jars(version, &artifacts)
 }

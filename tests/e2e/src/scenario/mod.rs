@@ -52,6 +52,7 @@ mod leader_killed;
 mod lint;
 mod live;
 mod load_balancers;
+mod load_test;
 mod manifests;
 mod master_replaced;
 mod master_suspected;
@@ -185,6 +186,7 @@ pub const ALL: &[&Scenario] = &[
     &standalone::SCENARIO,
     &replicated::SCENARIO,
     &deployments::quota::SCENARIO,
+    &load_test::SCENARIO,
     &deployments::gateway::SCENARIO,
     &deployments::platform::SCENARIO,
     &deployments::platform::VERSION_4,
