@@ -277,6 +277,12 @@ impl StarterWriter {
         self.write_section("metrics");
         self.write_field("", "metrics.podMonitor", "{enabled: true}");
         self.write_field("", "metrics.alerts", "{enabled: true}");
+        let comment = Localized(
+            "Prometheus loads these two only if their `labels` match its selectors, as in",
+            "只有这两项的 `labels` 符合 Prometheus 的选择器，它们才会被加载，例如：",
+        );
+        write_comment(&mut self.out, 2, comment.text(self.language));
+        self.write_line(2, "# `{enabled: true, labels: {release: kube-prometheus-stack}}`");
     }
 
     fn write_storage(&mut self, storage: &Storage) {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use rmq::i18n::Language;
+use rmq::i18n::{Language, Localized};
 use rmq::values::schema::{Field, Fields, Kind, default, find_path};
 use rmq::values::{COMMON, ROOT};
 use rmq::yaml::{Node, write};
@@ -32,16 +32,25 @@ pub fn render_values_reference(language: Language) -> String {
     page.out
 }
 
-/// Returns the sentence that lists the sections to which the common fields apply.
+/// Returns the sentences that list the sections to which the common fields apply.
 fn common_fields_introduction(language: Language) -> String {
     let mut sections = Vec::new();
     collect_common_sections(ROOT, "", &mut sections);
-    let last = sections.pop().unwrap_or_default();
-    let all_but_last = sections.join(language.pick(", ", "、"));
-    let start = language.pick("These fields apply to ", "以下字段可用于 ");
-    let conjunction = language.pick(" and ", " 和 ");
-    let full_stop = language.pick(".", "。");
-    format!("{start}{all_but_last}{conjunction}{last}{full_stop}")
+    let list = |sections: &[String]| {
+        let mut names: Vec<String> = sections.iter().map(|path| format!("`{path}`")).collect();
+        let last = names.pop().unwrap_or_default();
+        [names.join(language.pick(", ", "、")), last].join(language.pick(" and ", " 和 "))
+    };
+    let mut text = Localized("These fields apply to {}.", "以下字段可用于 {}。").format(language, &[&list(&sections)]);
+    for shared in SHARED_SECTIONS {
+        let mut owners = sections.clone();
+        owners.retain(|path| find_path(ROOT, &path.split('.').chain([shared]).collect::<Vec<_>>()).is_some());
+        if owners != sections {
+            text += &Localized(" `{}` applies only to {}.", "`{}` 仅可用于 {}。")
+                .format(language, &[shared, &list(&owners)]);
+        }
+    }
+    text
 }
 
 /// The first paragraph of the English values reference.
@@ -68,7 +77,7 @@ fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) 
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
         if let Kind::Section(children) = field.kind {
             if children.iter().any(|field_set| is_common_field_set(field_set)) {
-                paths.push(format!("`{path}`"));
+                paths.push(path.clone());
             }
             collect_common_sections(children, &path, paths);
         }
