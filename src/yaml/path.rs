@@ -104,6 +104,11 @@ impl Node {
         })
     }
 
+    /// Returns the value below these keys of nested mappings.
+    pub(crate) fn get_path(&self, keys: &[&str]) -> Option<&Self> {
+        keys.iter().try_fold(self, |node, key| node.get(key))
+    }
+
     /// Returns the value at a path mutably.
     pub fn at_mut(&mut self, path: &FieldPath) -> Option<&mut Self> {
         path.steps.iter().try_fold(self, |node, step| match (&mut node.value, step) {

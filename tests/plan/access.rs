@@ -238,3 +238,12 @@ fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
     let annotated = cilium.replacen("namespace: mq}", "namespace: mq, annotations: {a: b}}", 1);
     assert!(assess(&cilium, &annotated).not_assessed.is_empty());
 }
+
+#[test]
+fn a_helm_release_admits_the_same_clients_as_its_values() {
+    let values = "networkPolicy: {enabled: true, clients: [{namespace: shop}]}";
+    let release = crate::render(values).replace("managed-by: rmq", "managed-by: Helm");
+    for result in [assess(&release, values), assess(values, &release)] {
+        assert!(result.plan.effects.is_empty() && result.not_assessed.is_empty(), "{}", plan_text(&result));
+    }
+}

@@ -52,7 +52,7 @@ enum RulePeer {
         namespaces: Option<Selector>,
         pods: Option<Selector>,
     },
-    /// The Pods of the RocketMQ cluster itself, in a policy that `rmq` rendered. No client is among them.
+    /// The Pods of the RocketMQ cluster itself. No client is among them.
     Components(Selector),
     IpBlock {
         cidr: String,
@@ -210,14 +210,18 @@ impl RulePeer {
             return Self::IpBlock { cidr, except };
         }
         match (selector("namespaceSelector"), selector("podSelector")) {
-            (None, Some(pods)) if is_rendered_by_rmq(policy) && selects_components(&pods) => Self::Components(pods),
+            (None, Some(pods)) if selects_components(policy, &pods) => Self::Components(pods),
             (namespaces, pods) => Self::Pods { namespaces, pods },
         }
     }
 }
 
-fn selects_components(pods: &Selector) -> bool {
+/// In a Helm release, no label says that `rmq` rendered the policy, so the selector must name the policy's own release.
+fn selects_components(policy: &Node, pods: &Selector) -> bool {
+    const INSTANCE: &str = "app.kubernetes.io/instance";
+    let instance = policy.get_path(&["metadata", "labels", INSTANCE]).and_then(Node::as_str);
     pods.labels.get("app.kubernetes.io/name").is_some_and(|name| name == "rocketmq")
+        && (is_rendered_by_rmq(policy) || pods.labels.get(INSTANCE).is_some_and(|own| Some(own.as_str()) == instance))
 }
 
 impl RulePort {
