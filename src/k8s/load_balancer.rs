@@ -29,7 +29,8 @@ pub(crate) fn source_ranges(service: &Node) -> Vec<&str> {
     let mut ranges: Vec<&str> = field.iter().take(MAX_SOURCE_RANGES).filter_map(Node::as_str).collect();
     if ranges.is_empty() {
         let metadata = service.get("metadata");
-        let list = metadata.and_then(|metadata| metadata.get("annotations")?.get(SOURCE_RANGES_ANNOTATION)?.as_str());
+        let list =
+            metadata.and_then(|metadata| metadata.get_path(&["annotations", SOURCE_RANGES_ANNOTATION])?.as_str());
         ranges.extend(list.unwrap_or_default().split(',').take(MAX_SOURCE_RANGES));
     }
     ranges.into_iter().map(str::trim).filter(|range| !range.is_empty()).collect()

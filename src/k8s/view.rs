@@ -1,4 +1,4 @@
-//! Typed views of the Pod spec in a workload.
+//! Typed views of Pod specs and Service ports, with the field names of `k8s-openapi`.
 //!
 //! A view borrows a [`Node`], so every field keeps its source location. Views do not validate: a list that is absent
 //! or has another type is empty. Only fields that several modules read have an accessor. For other fields, a view
@@ -58,9 +58,34 @@ impl WorkloadKind {
     }
 }
 
-/// The spec of a Pod or of a Pod template.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PodSpec<'a>(&'a Node);
+/// Defines a view of a node.
+macro_rules! view {
+    ($(#[$doc:meta])+ $name:ident) => {
+        $(#[$doc])+
+        #[derive(Clone, Copy, Debug)]
+        pub(crate) struct $name<'a>(&'a Node);
+
+        impl<'a> $name<'a> {
+            /// Returns the underlying node. The reference can outlive the view, which a reference from `Deref` cannot.
+            pub(crate) fn node(self) -> &'a Node {
+                self.0
+            }
+        }
+
+        impl Deref for $name<'_> {
+            type Target = Node;
+
+            fn deref(&self) -> &Node {
+                self.node()
+            }
+        }
+    };
+}
+
+view! {
+    /// The spec of a Pod or of a Pod template.
+    PodSpec
+}
 
 impl<'a> PodSpec<'a> {
     pub(crate) fn new(node: &'a Node) -> Self {
@@ -79,16 +104,11 @@ impl<'a> PodSpec<'a> {
     /// Returns the Pod spec at the first of `paths` that has a `containers` list, together with that path.
     pub(crate) fn find_at(object: &'a Node, paths: &[&[&str]]) -> Option<(FieldPath, Self)> {
         paths.iter().find_map(|keys| {
-            let spec = keys.iter().try_fold(object, |node, key| node.get(key))?;
+            let spec = object.get_path(keys)?;
             let has_containers = spec.get("containers").and_then(Node::as_sequence).is_some();
             let spec_path = || keys.iter().fold(FieldPath::root(), |path, key| path.key(*key));
             if has_containers { Some((spec_path(), Self(spec))) } else { None }
         })
-    }
-
-    /// Returns the underlying node. The reference can outlive the view, which a reference from `Deref` cannot.
-    pub(crate) fn node(self) -> &'a Node {
-        self.0
     }
 
     pub(crate) fn containers(self) -> impl ExactSizeIterator<Item = Container<'a>> + Clone {
@@ -114,8 +134,8 @@ impl<'a> PodSpec<'a> {
         containers
     }
 
-    pub(crate) fn volumes(self) -> &'a [Node] {
-        self.0.items("volumes")
+    pub(crate) fn volumes(self) -> impl Iterator<Item = Volume<'a>> {
+        self.0.items("volumes").iter().map(Volume)
     }
 
     /// Returns the `hostNetwork` field if it is `true`.
@@ -125,22 +145,18 @@ impl<'a> PodSpec<'a> {
 
     /// Returns a field of the Pod's `securityContext`.
     pub(crate) fn security_context(self, field: &str) -> Option<&'a Node> {
-        self.0.get("securityContext")?.get(field)
+        self.0.get_path(&["securityContext", field])
     }
 }
 
-/// A container in a [`PodSpec`].
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Container<'a>(&'a Node);
+view! {
+    /// A container in a [`PodSpec`].
+    Container
+}
 
 impl<'a> Container<'a> {
     pub(crate) fn new(node: &'a Node) -> Self {
         Self(node)
-    }
-
-    /// Returns the underlying node. The reference can outlive the view, which a reference from `Deref` cannot.
-    pub(crate) fn node(self) -> &'a Node {
-        self.0
     }
 
     pub(crate) fn name(self) -> Option<&'a str> {
@@ -164,12 +180,12 @@ impl<'a> Container<'a> {
         self.command().iter().chain(self.args())
     }
 
-    pub(crate) fn env(self) -> &'a [Node] {
-        self.0.items("env")
+    pub(crate) fn env(self) -> impl DoubleEndedIterator<Item = EnvVar<'a>> + ExactSizeIterator + Clone {
+        self.0.items("env").iter().map(EnvVar)
     }
 
-    pub(crate) fn ports(self) -> &'a [Node] {
-        self.0.items("ports")
+    pub(crate) fn ports(self) -> impl DoubleEndedIterator<Item = ContainerPort<'a>> + ExactSizeIterator {
+        self.0.items("ports").iter().map(ContainerPort)
     }
 
     pub(crate) fn volume_mounts(self) -> &'a [Node] {
@@ -178,28 +194,103 @@ impl<'a> Container<'a> {
 
     /// Returns the `preStop` hook.
     pub(crate) fn pre_stop(self) -> Option<&'a Node> {
-        self.0.get("lifecycle")?.get("preStop")
+        self.0.get_path(&["lifecycle", "preStop"])
     }
 
     /// Returns a field of the container's own `securityContext`, without falling back to the Pod's.
     pub(crate) fn security_context(self, field: &str) -> Option<&'a Node> {
-        self.0.get("securityContext")?.get(field)
+        self.0.get_path(&["securityContext", field])
     }
 }
 
-impl Deref for PodSpec<'_> {
-    type Target = Node;
+view! {
+    /// An entry of a container's `env`.
+    EnvVar
+}
 
-    fn deref(&self) -> &Node {
-        self.0
+impl<'a> EnvVar<'a> {
+    pub(crate) fn name(self) -> Option<&'a str> {
+        self.0.get("name")?.as_str()
+    }
+
+    pub(crate) fn value(self) -> Option<&'a Node> {
+        self.0.get("value")
+    }
+
+    /// Returns `valueFrom.fieldRef.fieldPath`.
+    pub(crate) fn field_path(self) -> Option<&'a str> {
+        self.0.get_path(&["valueFrom", "fieldRef", "fieldPath"])?.as_str()
+    }
+
+    /// Returns the name and the key in `valueFrom.configMapKeyRef`.
+    pub(crate) fn config_map_key_ref(self) -> Option<(String, String)> {
+        let reference = self.0.get_path(&["valueFrom", "configMapKeyRef"])?;
+        Some((reference.get("name")?.scalar_to_string()?, reference.get("key")?.scalar_to_string()?))
     }
 }
 
-impl Deref for Container<'_> {
-    type Target = Node;
+view! {
+    /// An entry of a container's `ports`.
+    ContainerPort
+}
 
-    fn deref(&self) -> &Node {
-        self.0
+impl<'a> ContainerPort<'a> {
+    pub(crate) fn name(self) -> Option<&'a Node> {
+        self.0.get("name")
+    }
+
+    pub(crate) fn container_port(self) -> Option<&'a Node> {
+        self.0.get("containerPort")
+    }
+
+    pub(crate) fn host_port(self) -> Option<&'a Node> {
+        self.0.get("hostPort")
+    }
+}
+
+view! {
+    /// An entry of a Pod's `volumes`.
+    Volume
+}
+
+impl<'a> Volume<'a> {
+    pub(crate) fn name(self) -> Option<&'a str> {
+        self.0.get("name")?.as_str()
+    }
+
+    pub(crate) fn config_map(self) -> Option<&'a Node> {
+        self.0.get("configMap")
+    }
+
+    pub(crate) fn host_path(self) -> Option<&'a Node> {
+        self.0.get("hostPath")
+    }
+}
+
+view! {
+    /// An entry of a Service's `ports`.
+    ServicePort
+}
+
+impl<'a> ServicePort<'a> {
+    pub(crate) fn all(service: &'a Node) -> impl Iterator<Item = Self> {
+        service.get("spec").map_or(&[][..], |spec| spec.items("ports")).iter().map(Self)
+    }
+
+    pub(crate) fn name(self) -> Option<&'a str> {
+        self.0.get("name")?.as_str()
+    }
+
+    pub(crate) fn port(self) -> Option<&'a Node> {
+        self.0.get("port")
+    }
+
+    pub(crate) fn target_port(self) -> Option<&'a Node> {
+        self.0.get("targetPort")
+    }
+
+    pub(crate) fn node_port(self) -> Option<&'a Node> {
+        self.0.get("nodePort")
     }
 }
 

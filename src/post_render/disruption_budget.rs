@@ -69,7 +69,7 @@ fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<
 
 /// Returns a PodDisruptionBudget with `maxUnavailable: 1`, and the name, namespace and labels of the workload `object`.
 fn build_pdb(object: &Object<'_>, selector: &Selector) -> Node {
-    let field = |name: &str| object.node.at(&FieldPath::from(["metadata", name])).map(|node| node.value.clone());
+    let field = |name: &str| object.node.get_path(&["metadata", name]).map(|node| node.value.clone());
     let metadata = ["name", "namespace", "labels"].into_iter().filter_map(|name| Some((name, field(name)?)));
     Node::generated(mapping([
         ("apiVersion", "policy/v1".into()),

@@ -277,6 +277,5 @@ fn main_class_and_log_name(role: Role) -> (&'static str, &'static str) {
 
 /// Returns the last `env` entry with this name, which is the one that takes effect.
 fn env_entry<'a>(container_spec: view::Container<'a>, name: &str) -> Option<&'a Node> {
-    let entries = container_spec.env();
-    entries.iter().rev().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
+    container_spec.env().rfind(|entry| entry.name() == Some(name)).map(view::EnvVar::node)
 }

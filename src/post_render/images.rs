@@ -48,8 +48,8 @@ fn image_references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, 
             references.push((container_path.key("image"), image));
         }
     }
-    for (index, volume) in spec.volumes().iter().enumerate() {
-        let field = volume.get("image").and_then(|image| image.get("reference"));
+    for (index, volume) in spec.volumes().enumerate() {
+        let field = volume.get_path(&["image", "reference"]);
         if let Some(reference) = field.and_then(Node::as_str) {
             references.push((path.clone().key("volumes").index(index).key("image").key("reference"), reference));
         }

@@ -262,11 +262,11 @@ type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
     let has_listener = |number: u16| listen_ports.iter().flatten().any(|(_, port)| *port == number);
     let mut stale_ports = Vec::new();
-    for (index, port) in container.ports().iter().enumerate().rev() {
-        let Some(Value::Int(declared)) = port.get("containerPort").map(|node| &node.value) else { continue };
+    for (index, port) in container.ports().enumerate().rev() {
+        let Some(Value::Int(declared)) = port.container_port().map(|node| &node.value) else { continue };
         let Ok(number) = u16::try_from(*declared) else { continue };
         if !has_listener(number) {
-            stale_ports.push((index, port.get("name").and_then(Node::as_str), number));
+            stale_ports.push((index, port.name().and_then(Node::as_str), number));
         }
     }
     stale_ports

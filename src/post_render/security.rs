@@ -182,13 +182,12 @@ impl TargetContainer<'_> {
             (Role::Broker, Config::None) => directories.extend(store_directories(|_| None)),
             _ => return Some(msg!("the paths that {} writes to are unknown", component.role.noun_phrase())),
         }
-        let moves_logs = |entry: &Node| {
-            let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();
+        let moves_logs = |entry: view::EnvVar<'_>| {
+            let text = entry.value().and_then(Node::as_str).unwrap_or_default();
             text.contains("user.home") || text.contains("logback")
         };
-        let entries = self.container_spec.env();
         let has_unknown_version = self.container.image.as_deref().and_then(Image::version).is_none();
-        if entries.iter().any(moves_logs) || has_unknown_version {
+        if self.container_spec.env().any(moves_logs) || has_unknown_version {
             return Some("its log directory is unknown".into());
         }
         let missing = directories.into_iter().find(|directory| !self.is_writable(directory));

@@ -23,7 +23,7 @@ pub(super) enum FirstRolloutStep {
 
 impl FirstRolloutStep {
     pub(super) fn from_workload(object: &Object<'_>, workload: &Workload) -> Self {
-        let strategy = object.node.at(&FieldPath::from(["spec", "strategy"]));
+        let strategy = object.node.get_path(&["spec", "strategy"]);
         let field = |name: &str| strategy.and_then(|strategy| strategy.get(name));
         let is_deployment = workload.kind() == Some(WorkloadKind::Deployment);
         let uses_recreate = field("type").and_then(Node::as_str) == Some("Recreate");

@@ -52,7 +52,7 @@ impl<'a> TargetWorkload<'a> {
 
 /// Returns the effect of changing the Pod template.
 fn template_change_effect(object: &Object<'_>) -> Effect {
-    let strategy_type = |field: &str| object.node.at(&FieldPath::from(["spec", field, "type"])).and_then(Node::as_str);
+    let strategy_type = |field: &str| object.node.get_path(&["spec", field, "type"]).and_then(Node::as_str);
     // A Deployment has `strategy`. A StatefulSet or a `DaemonSet` has `updateStrategy`.
     let is_recreate = strategy_type("strategy") == Some("Recreate");
     let is_on_delete = strategy_type("updateStrategy") == Some("OnDelete");

@@ -182,12 +182,17 @@ impl<'a> Topology<'a> {
     }
 
     fn annotation(&self, service: &Service, key: &str) -> Option<&'a str> {
-        self.object(&service.place)?.get("metadata")?.get("annotations")?.get(key)?.as_str()
+        self.object(&service.place)?.get_path(&["metadata", "annotations", key])?.as_str()
     }
 
     /// Returns a field, `ip` or `hostname`, of the first entry in the Service's `status.loadBalancer.ingress`.
     fn load_balancer_status(&self, service: &Service, field: &str) -> Option<&'a str> {
-        self.object(&service.place)?.get("status")?.get("loadBalancer")?.items("ingress").first()?.get(field)?.as_str()
+        self.object(&service.place)?
+            .get_path(&["status", "loadBalancer"])?
+            .items("ingress")
+            .first()?
+            .get(field)?
+            .as_str()
     }
 }
 

@@ -136,7 +136,7 @@ impl<'a> Topology<'a> {
 
     /// Returns a field of the `spec` of a Service.
     pub(super) fn service_spec_field(&self, service: &Service, field: &str) -> Option<&'a Node> {
-        self.object(&service.place)?.get("spec")?.get(field)
+        self.object(&service.place)?.get_path(&["spec", field])
     }
 
     /// Returns true if a traffic policy of the Service is `Local`. `policy` names the field, such as

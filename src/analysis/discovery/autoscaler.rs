@@ -31,7 +31,7 @@ impl Autoscaler {
             let Value::Int(count) = field.value else { return None };
             Some(fact(u32::try_from(count).ok()?, &FieldPath::from(["spec", "minReplicas"]), field))
         });
-        let location = node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location);
+        let location = node.get_path(&["metadata", "name"]).and_then(|name| name.location);
         Some(Self { identity, target_kind: text("kind")?, target_name: text("name")?, min_replicas, location })
     }
 }

@@ -128,7 +128,7 @@ impl Container {
             start,
             environment: Environment::default(),
             ports,
-            host_ports: node.ports().iter().filter_map(host_port).collect(),
+            host_ports: node.ports().filter_map(host_port).collect(),
             mounts,
             init_mounts: Vec::new(),
             home,
@@ -283,21 +283,20 @@ impl Container {
 
 /// Returns the name, if any, and the `containerPort` of each entry in the `ports` of the container at `path`.
 fn declared_ports(node: view::Container<'_>, path: &FieldPath) -> Vec<(Option<String>, Fact<u16>)> {
-    let declared = node.ports();
-    let port = |(index, port): (usize, &Node)| {
-        let number = port.get("containerPort")?;
+    let port = |(index, port): (usize, view::ContainerPort<'_>)| {
+        let number = port.container_port()?;
         let Value::Int(value) = number.value else { return None };
         let field = path.clone().key("ports").index(index).key("containerPort");
-        let name = port.get("name").and_then(Node::as_str).map(str::to_owned);
+        let name = port.name().and_then(Node::as_str).map(str::to_owned);
         Some((name, fact(u16::try_from(value).ok()?, &field, number)))
     };
-    declared.iter().enumerate().filter_map(port).collect()
+    node.ports().enumerate().filter_map(port).collect()
 }
 
 /// Returns the `containerPort` and the `hostPort` of a `ports` entry, if it has both.
-fn host_port(port: &Node) -> Option<(u16, u16)> {
-    let number = |field| port.get(field)?.scalar_to_string()?.parse().ok().filter(|number| *number > 0);
-    number("containerPort").zip(number("hostPort"))
+fn host_port(port: view::ContainerPort<'_>) -> Option<(u16, u16)> {
+    let number = |field: Option<&Node>| field?.scalar_to_string()?.parse().ok().filter(|number| *number > 0);
+    number(port.container_port()).zip(number(port.host_port()))
 }
 
 /// Returns true if environment variables or JVM options enable the login of RocketMQ Dashboard.

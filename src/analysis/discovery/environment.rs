@@ -51,21 +51,21 @@ impl Environment {
                 words.extend(text_fact(format!("{path}.{field}[{index}]"), word));
             }
         }
-        let variable = |(index, entry): (usize, &Node)| {
+        let variable = |(index, entry): (usize, view::EnvVar<'_>)| {
             Some(Variable {
                 name: entry.get("name")?.scalar_to_string()?,
-                value: entry.get("value").and_then(|value| text_fact(format!("{path}.env[{index}].value"), value)),
+                value: entry.value().and_then(|value| text_fact(format!("{path}.env[{index}].value"), value)),
                 location: entry.location,
-                key_ref: config_map_key_ref(entry),
+                key_ref: entry.config_map_key_ref(),
             })
         };
         let sources = node.items("envFrom");
         let unprefixed = sources.iter().filter(|source| source.get("prefix").is_none());
         let env_from_maps: Vec<String> =
-            unprefixed.filter_map(|source| source.get("configMapRef")?.get("name")?.scalar_to_string()).collect();
+            unprefixed.filter_map(|source| source.get_path(&["configMapRef", "name"])?.scalar_to_string()).collect();
         Self {
             words,
-            variables: node.env().iter().enumerate().filter_map(variable).collect(),
+            variables: node.env().enumerate().filter_map(variable).collect(),
             // The other `envFrom` sources add variables that are not known.
             has_more: env_from_maps.len() < sources.len(),
             env_from_maps,
@@ -161,14 +161,6 @@ impl Variable {
     pub fn text(&self) -> &str {
         self.value.as_ref().map_or("", |value| value)
     }
-}
-
-/// Returns the `ConfigMap` name and the key from which an `env` entry reads its value.
-fn config_map_key_ref(entry: &Node) -> Option<(String, String)> {
-    let reference = entry.get("valueFrom")?.get("configMapKeyRef")?;
-    let name = reference.get("name")?.scalar_to_string()?;
-    let key = reference.get("key")?.scalar_to_string()?;
-    Some((name, key))
 }
 
 /// Returns true if the text contains `$NAME`, `${NAME}` or `$(NAME)`.

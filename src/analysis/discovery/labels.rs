@@ -89,7 +89,7 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
 /// Returns true if an object has the label `app.kubernetes.io/managed-by: rmq`. Lint treats the settings of such an
 /// object as deliberate.
 pub(crate) fn is_rendered_by_rmq(object: &Node) -> bool {
-    let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
+    let labels = object.get_path(&["metadata", "labels"]);
     labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")
 }
 

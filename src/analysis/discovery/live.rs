@@ -49,9 +49,8 @@ impl LiveObjects {
 impl LivePod {
     /// Reads a Pod. A terminating Pod counts as not ready.
     pub(crate) fn new(identity: &Identity, pod: &Node) -> Self {
-        let is_terminating =
-            pod.at(&FieldPath::from(["metadata", "deletionTimestamp"])).is_some_and(|time| !time.is_omitted());
-        let node = pod.at(&FieldPath::from(["spec", "nodeName"])).and_then(Node::scalar_to_string);
+        let is_terminating = pod.get_path(&["metadata", "deletionTimestamp"]).is_some_and(|time| !time.is_omitted());
+        let node = pod.get_path(&["spec", "nodeName"]).and_then(Node::scalar_to_string);
         Self {
             namespace: identity.namespace.clone(),
             name: identity.name.clone(),
@@ -65,11 +64,11 @@ impl LivePod {
 impl NodeStatus {
     /// Reads a Node. It counts as ready unless its `Ready` condition says otherwise.
     pub(crate) fn new(identity: &Identity, node: &Node) -> Self {
-        let label = |key: &str| node.at(&FieldPath::from(["metadata", "labels", key]))?.scalar_to_string();
-        let unschedulable = node.at(&FieldPath::from(["spec", "unschedulable"]));
+        let label = |key: &str| node.get_path(&["metadata", "labels", key])?.scalar_to_string();
+        let unschedulable = node.get_path(&["spec", "unschedulable"]);
         Self {
             name: identity.name.clone(),
-            labels: labels(node.at(&FieldPath::from(["metadata", "labels"]))),
+            labels: labels(node.get_path(&["metadata", "labels"])),
             zone: label(ZONE_LABEL),
             region: label(REGION_LABEL),
             is_cordoned: unschedulable.is_some_and(|flag| flag.value == Value::Bool(true)),

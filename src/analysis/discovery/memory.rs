@@ -13,7 +13,7 @@ impl Memory {
     pub(super) fn from_resources(node: &Node, path: &FieldPath) -> Self {
         let amounts = |name: &str| {
             let path = path.clone().key("resources").key(name);
-            parse_quantities(node.get("resources").and_then(|resources| resources.get(name)), &path)
+            parse_quantities(node.get_path(&["resources", name]), &path)
         };
         Self { resources: Resources { requests: amounts("requests"), limits: amounts("limits") }, jvm: None }
     }

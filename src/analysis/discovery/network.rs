@@ -6,6 +6,7 @@ use super::{ObjectPath, Workload};
 use crate::cluster::Fact;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::Identity;
+use crate::k8s::view;
 use crate::yaml::{FieldPath, Mapping, Node, Value};
 
 /// A Service.
@@ -83,7 +84,7 @@ impl Service {
         let first_external_ip = spec.and_then(|spec| spec.items("externalIPs").first());
         let external_ip_fact =
             |ip: &Node| ip.scalar_to_string().map(|text| fact(text, &FieldPath::from(["spec", "externalIPs"]), ip));
-        let ports = field("ports").and_then(Node::as_sequence).unwrap_or_default();
+        let ports = view::ServicePort::all(node);
         Self {
             place: object_path,
             identity,
@@ -93,7 +94,7 @@ impl Service {
             external: first_external_ip.and_then(external_ip_fact),
             is_headless: field("clusterIP").and_then(Node::as_str) == Some("None"),
             publishes_unready: field("publishNotReadyAddresses").is_some_and(|flag| flag.value == Value::Bool(true)),
-            ports: ports.iter().enumerate().filter_map(|(index, port)| ServicePort::new(index, port)).collect(),
+            ports: ports.enumerate().filter_map(|(index, port)| ServicePort::new(index, port)).collect(),
         }
     }
 
@@ -185,13 +186,13 @@ fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<Strin
 }
 
 impl ServicePort {
-    fn new(index: usize, node: &Node) -> Option<Self> {
+    fn new(index: usize, node: view::ServicePort<'_>) -> Option<Self> {
         let number = |node: &Node| match node.value {
             Value::Int(value) => u16::try_from(value).ok(),
             _ => None,
         };
-        let port = number(node.get("port")?)?;
-        let target = match node.get("targetPort") {
+        let port = number(node.port()?)?;
+        let target = match node.target_port() {
             Some(target) => match target.as_str() {
                 Some(name) => TargetPort::Name(name.to_owned()),
                 None => TargetPort::Number(number(target)?),
@@ -199,17 +200,14 @@ impl ServicePort {
             None => TargetPort::Number(port),
         };
         let field = FieldPath::from(["spec", "ports"]).index(index).key("nodePort");
-        let node_port = node.get("nodePort").and_then(|field_node| Some(fact(number(field_node)?, &field, field_node)));
-        Some(Self { index, name: node.get("name").and_then(Node::as_str).map(str::to_owned), port, target, node_port })
+        let node_port = node.node_port().and_then(|field_node| Some(fact(number(field_node)?, &field, field_node)));
+        Some(Self { index, name: node.name().map(str::to_owned), port, target, node_port })
     }
 }
 
 impl DisruptionBudget {
     pub(super) fn new(identity: Identity, node: &Node) -> Self {
-        Self {
-            identity,
-            selector: node.get("spec").and_then(|spec| spec.get("selector")).and_then(Selector::from_node),
-        }
+        Self { identity, selector: node.get_path(&["spec", "selector"]).and_then(Selector::from_node) }
     }
 
     /// Returns true if the PodDisruptionBudget selects Pods of the workload.

@@ -24,7 +24,7 @@ impl LocalVolumeNodes {
         let claim_ref = spec.get("claimRef")?;
         let pvc_namespace = claim_ref.get("namespace").and_then(Node::as_str).unwrap_or("");
         let pvc_name = claim_ref.get("name")?.as_str()?;
-        let node_selector = spec.at(&FieldPath::from(["nodeAffinity", "required"]))?;
+        let node_selector = spec.get_path(&["nodeAffinity", "required"])?;
         let allowed_nodes = listed_values(node_selector, &NODE_NAME_KEYS)?;
         let node = only_node(allowed_nodes)?;
         self.0.entry(format!("{pvc_namespace}/{pvc_name}")).or_insert(node);
@@ -42,7 +42,7 @@ impl LocalVolumeNodes {
 
 /// Returns the only node that a Pod spec allows, if there is one.
 pub(super) fn required_node(spec: PodSpec<'_>) -> Option<String> {
-    let pinned = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME_LABEL));
+    let pinned = spec.get("nodeName").or_else(|| spec.get_path(&["nodeSelector", HOSTNAME_LABEL]));
     pinned.and_then(Node::as_str).map(str::to_owned).or_else(|| only_node(allowed_nodes(spec)?))
 }
 

@@ -27,7 +27,7 @@ impl Inventory {
         let init_words = pod_spec.init_containers().flat_map(view::Container::command_line);
         let post_start_words = pod_spec
             .containers()
-            .filter_map(|pod_container| pod_container.node().get("lifecycle")?.get("postStart")?.get("exec"))
+            .filter_map(|pod_container| pod_container.node().get_path(&["lifecycle", "postStart", "exec"]))
             .flat_map(|exec| exec.items("command"));
         let setup_words = init_words.chain(post_start_words).filter_map(|word| {
             let value = word.scalar_to_string()?;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::volume::POD_NAME_PLACEHOLDER;
-use crate::k8s::view::Container;
+use crate::k8s::view::{Container, EnvVar};
 use crate::yaml::Node;
 
 /// The environment variables that have a known value in the manifest. In a value, [`POD_NAME_PLACEHOLDER`] represents
@@ -16,9 +16,10 @@ impl Variables {
     pub fn from_container(container: &Node) -> Self {
         let mut variables = Self::default();
         for entry in Container::new(container).env() {
-            let Some(name) = entry.get("name").and_then(Node::as_str) else { continue };
-            let text = entry.get("value").and_then(Node::as_str).map(|text| variables.expanded(text));
-            match text.or_else(|| is_pod_name(entry).then(|| POD_NAME_PLACEHOLDER.to_string())) {
+            let Some(name) = entry.name() else { continue };
+            let text = entry.value().and_then(Node::as_str).map(|text| variables.expanded(text));
+            let is_pod_name = entry.field_path() == Some("metadata.name");
+            match text.or_else(|| is_pod_name.then(|| POD_NAME_PLACEHOLDER.to_string())) {
                 Some(value) => variables.0.insert(name.to_owned(), value),
                 // The value is unknown, and it overrides any earlier definition.
                 None => variables.0.remove(name),
@@ -92,18 +93,12 @@ impl Variables {
 /// Returns the strings of a container that can contain JVM options: its command, arguments and `env` values.
 pub fn launch_strings(container: &Node) -> impl Iterator<Item = &str> {
     let container = Container::new(container);
-    let values = container.env().iter().filter_map(|entry| entry.get("value"));
+    let values = container.env().filter_map(EnvVar::value);
     container.command_line().chain(values).filter_map(Node::as_str)
 }
 
 fn is_name_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || character == '_'
-}
-
-/// Returns true if an `env` entry takes its value from the Pod's `metadata.name`.
-fn is_pod_name(entry: &Node) -> bool {
-    let field = entry.get("valueFrom").and_then(|source| source.get("fieldRef"));
-    field.and_then(|field| field.get("fieldPath")).and_then(Node::as_str) == Some("metadata.name")
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use crate::cluster::Fact;
 use crate::diagnostic::source::Location;
 use crate::k8s::Quantity;
-use crate::k8s::view::{Container, PodSpec};
+use crate::k8s::view::{self, Container, PodSpec};
 use crate::yaml::{Mapping, Node};
 
 /// A placeholder for the Pod name, in strings that differ for each Pod of a workload.
@@ -135,14 +135,14 @@ impl ConfigMapSource {
 pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
     let templates = object.get("spec").map_or(&[][..], |spec| spec.items("volumeClaimTemplates"));
     let from_templates = templates.iter().filter_map(|template| {
-        let name = template.get("metadata")?.get("name")?.as_str()?.to_owned();
+        let name = template.get_path(&["metadata", "name"])?.as_str()?.to_owned();
         let (source, claim_size) = (VolumeSource::Claim(None), template.get("spec").and_then(requested_size));
         Some(Volume { name, source, size_limit: None, claim_size, address: String::new(), location: template.location })
     });
-    let in_spec = pod.volumes().iter().filter_map(|volume| {
-        let name = volume.get("name")?.as_str()?.to_owned();
-        let (source, size_limit) = (parse_volume_source(volume), parse_size_at(volume, &["emptyDir", "sizeLimit"]));
-        let address = if source == VolumeSource::Remote { remote_storage_id(volume) } else { String::new() };
+    let in_spec = pod.volumes().filter_map(|volume| {
+        let name = volume.name()?.to_owned();
+        let (source, size_limit) = (parse_volume_source(volume), parse_size_at(&volume, &["emptyDir", "sizeLimit"]));
+        let address = if source == VolumeSource::Remote { remote_storage_id(&volume) } else { String::new() };
         Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
     // A `volumeClaimTemplates` entry overrides a volume of the same name, so it comes first.
@@ -156,15 +156,15 @@ pub(super) fn requested_size(spec: &Node) -> Option<Fact<u64>> {
 
 /// Parses the Kubernetes quantity at `path` below `node` as a size in bytes.
 fn parse_size_at(node: &Node, path: &[&str]) -> Option<Fact<u64>> {
-    let size = path.iter().try_fold(node, |node, key| node.get(key))?;
+    let size = node.get_path(path)?;
     let bytes = Quantity::parse(size.as_str()?)?.units();
     Some(Fact { value: bytes, field: path.join("."), location: size.location, section: None })
 }
 
 /// Classifies an entry of a Pod's `volumes`. A source that is not listed here, such as `nfs`, counts as `Remote`.
-fn parse_volume_source(volume: &Node) -> VolumeSource {
+fn parse_volume_source(volume: view::Volume<'_>) -> VolumeSource {
     let text = |node: &Node, key: &str| node.get(key).and_then(Node::as_str).map(str::to_owned);
-    if let Some(map) = volume.get("configMap") {
+    if let Some(map) = volume.config_map() {
         return VolumeSource::ConfigMaps(ConfigMapSource::from_node(map).into_iter().collect());
     }
     if let Some(projected) = volume.get("projected") {
@@ -175,7 +175,7 @@ fn parse_volume_source(volume: &Node) -> VolumeSource {
     if let Some(claim) = volume.get("persistentVolumeClaim") {
         return VolumeSource::Claim(text(claim, "claimName"));
     }
-    if let Some(path) = volume.get("hostPath") {
+    if let Some(path) = volume.host_path() {
         return VolumeSource::HostPath(text(path, "path").unwrap_or_default());
     }
     let has_any = |names: &[&str]| names.iter().any(|name| volume.get(name).is_some());

@@ -137,11 +137,11 @@ impl Workload {
         Self {
             place: object_path,
             identity: object.identity.clone(),
-            location: object.node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location),
+            location: object.node.get_path(&["metadata", "name"]).and_then(|name| name.location),
             owner: controlling_owner(object.node),
             template: None,
             replicas,
-            labels: labels::labels(pod_template.get("metadata").and_then(|metadata| metadata.get("labels"))),
+            labels: labels::labels(pod_template.get_path(&["metadata", "labels"])),
             selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::from_node),
             service_name,
             is_on_host_network: pod_spec.and_then(PodSpec::host_network).is_some(),
@@ -162,7 +162,7 @@ impl Workload {
                 .iter()
                 .filter_map(|term| anti_affinity_selector(term.get("podAffinityTerm")?))
                 .collect(),
-            affinity: pod_template.at(&FieldPath::from(["spec", "affinity"])).and_then(|affinity| affinity.location),
+            affinity: pod_template.get_path(&["spec", "affinity"]).and_then(|affinity| affinity.location),
             is_reloaded: has_reloader_annotation(object.node) || has_reloader_annotation(pod_template),
             scaler: None,
             operated: managed,
@@ -257,9 +257,7 @@ pub(super) fn anti_affinity_selector(term: &Node) -> Option<Selector> {
 
 /// Returns true if the Pod uses `dnsPolicy: ClusterFirst` (the default) and has no `dnsConfig`.
 fn has_cluster_dns(pod_template: &Node) -> bool {
-    let field = |name: &str| {
-        pod_template.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null)
-    };
+    let field = |name: &str| pod_template.get_path(&["spec", name]).filter(|field| field.value != Value::Null);
     let policy = field("dnsPolicy").and_then(Node::as_str);
     policy.is_none_or(|policy| policy == "ClusterFirst") && field("dnsConfig").is_none()
 }
@@ -268,7 +266,7 @@ fn has_cluster_dns(pod_template: &Node) -> bool {
 const RELOADER_ANNOTATION_PREFIX: &str = "reloader.stakater.com/";
 
 fn has_reloader_annotation(node: &Node) -> bool {
-    let annotations = node.at(&FieldPath::from(["metadata", "annotations"])).and_then(Node::as_mapping);
+    let annotations = node.get_path(&["metadata", "annotations"]).and_then(Node::as_mapping);
     annotations.into_iter().flat_map(Mapping::iter).any(|entry| entry.key.contains(RELOADER_ANNOTATION_PREFIX))
 }
 

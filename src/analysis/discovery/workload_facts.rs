@@ -29,17 +29,17 @@ pub(super) struct WorkloadFacts {
 
 impl WorkloadFacts {
     pub(super) fn new(object: &Node, spec: PodSpec<'_>) -> Self {
-        let affinity = spec.at(&FieldPath::from(["affinity", "podAffinity"]));
+        let affinity = spec.get_path(&["affinity", "podAffinity"]);
         let terms = affinity.iter().flat_map(|rules| rules.items("requiredDuringSchedulingIgnoredDuringExecution"));
         let by_node = terms.filter(|term| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME_LABEL));
-        let version = object.at(&FieldPath::from(["metadata", "labels", "app.kubernetes.io/version"]));
+        let version = object.get_path(&["metadata", "labels", "app.kubernetes.io/version"]);
         Self {
             allowed_nodes: pinned::allowed_nodes(spec),
             affinity_selectors: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
             zones: ZoneConstraints::new(spec),
             has_coordinator: spec.containers().any(is_coordinator),
             is_agent_disabled: object
-                .at(&FieldPath::from(["spec", "template", "metadata", "annotations", NO_AGENT_ANNOTATION]))
+                .get_path(&["spec", "template", "metadata", "annotations", NO_AGENT_ANNOTATION])
                 .is_some(),
             rendered_version: version
                 .filter(|_| is_rendered_by_rmq(object))

@@ -46,7 +46,7 @@ impl ZoneConstraints {
         let from_anti_affinity = terms.map(anti_affinity_selector).map(SpreadConstraint::one_pod_per_zone);
         let topology_spread =
             spec.node().items("topologySpreadConstraints").iter().find_map(SpreadConstraint::from_node);
-        let selected_zone = spec.get("nodeSelector").and_then(|labels| labels.get(ZONE_LABEL));
+        let selected_zone = spec.get_path(&["nodeSelector", ZONE_LABEL]);
         let allowed = match selected_zone.and_then(Node::scalar_to_string) {
             Some(zone) => vec![zone],
             None => pinned::allowed_label_values(spec, &[ZONE_LABEL]).unwrap_or_default(),

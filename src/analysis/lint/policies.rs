@@ -39,7 +39,7 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
     let mut policies = BTreeMap::new();
     for object in trees.iter().flat_map(documents::objects) {
         if object.identity.is_kind("networking.k8s.io", "NetworkPolicy") {
-            let name = object.node.get("metadata").and_then(|metadata| metadata.get("name")).unwrap_or(object.node);
+            let name = object.node.get_path(&["metadata", "name"]).unwrap_or(object.node);
             policies.insert(object.identity, BlockedTraffic { location: name.location, ..BlockedTraffic::default() });
         }
     }

@@ -69,7 +69,7 @@ fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &No
     let objects = cluster.and_then(|cluster| render_selected(&cluster, &[])).value?;
     let (inventory, trees) = rendered::discover(&objects);
     let owner = Identity::from_object(tree);
-    let location = tree.at(&FieldPath::from(["metadata", "name"])).unwrap_or(tree).location;
+    let location = tree.get_path(&["metadata", "name"]).unwrap_or(tree).location;
     let relocate = |claim: PortClaim| PortClaim {
         object: Identity { namespace: owner.namespace.clone(), ..claim.object },
         owner: owner.clone(),
@@ -165,7 +165,7 @@ fn node_constraints_yaml(workload: &Workload, component: &DiscoveredComponent, t
     pod_spec_path.pop()?;
     let document = trees.get(workload.place.document)?;
     let pod_spec = document.at(&workload.place.path)?.at(&pod_spec_path)?;
-    let fields = [pod_spec.get("nodeSelector"), pod_spec.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
+    let fields = [pod_spec.get("nodeSelector"), pod_spec.get_path(&["affinity", "nodeAffinity"])];
     let yaml: String = fields.into_iter().flatten().map(write::document).collect();
     (!yaml.is_empty()).then_some(yaml)
 }

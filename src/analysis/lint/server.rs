@@ -146,19 +146,18 @@ impl<'a> Server<'a> {
 
     /// Returns the `type` of a `hostPath` volume.
     pub(super) fn host_path_type(&self, volume_name: &str) -> Option<&'a str> {
-        let spec = self.pod.volumes().iter().find(|node| node.get("name").and_then(Node::as_str) == Some(volume_name));
-        spec?.get("hostPath")?.get("type")?.as_str()
+        self.pod.volumes().find(|volume| volume.name() == Some(volume_name))?.host_path()?.get("type")?.as_str()
     }
 
     /// Returns the first `hostPort` field of the container.
     pub(super) fn host_port(&self) -> Option<&'a Node> {
-        self.container_spec.ports().iter().find_map(|port| port.get("hostPort"))
+        self.container_spec.ports().find_map(view::ContainerPort::host_port)
     }
 
     /// Returns true for a Deployment whose rolling update starts the new Pod before the old one has terminated.
     pub(super) fn has_overlapping_rollout(&self) -> bool {
-        let strategy = self.object.get("spec").and_then(|spec| spec.get("strategy"));
-        let surge = strategy.and_then(|strategy| strategy.get("rollingUpdate")?.get("maxSurge")?.scalar_to_string());
+        let strategy = self.object.get_path(&["spec", "strategy"]);
+        let surge = strategy.and_then(|strategy| strategy.get_path(&["rollingUpdate", "maxSurge"])?.scalar_to_string());
         self.is_kind(WorkloadKind::Deployment)
             && strategy.and_then(|strategy| strategy.get("type")?.as_str()) != Some("Recreate")
             && !matches!(surge.as_deref(), Some("0" | "0%"))

@@ -188,7 +188,7 @@ impl OriginFinder<'_> {
         let text = text.map(|text| text.trim_matches(['"', '\'']));
         let find_in = |section: &str| {
             let (tree, text) = self.tree.zip(text)?;
-            let section_node = section.split('.').try_fold(tree, |node, key| node.get(key))?;
+            let section_node = tree.get_path(&section.split('.').collect::<Vec<_>>())?;
             let location = find_scalar(section_node, text)?;
             Some(Origin { location: Some(location), path: Some(section.to_owned()) })
         };

@@ -98,7 +98,7 @@ pub fn is_patch(node: &Node) -> bool {
     let kind = node.get("kind").and_then(Node::as_str).and_then(WorkloadKind::from_name);
     let is_workload =
         matches!(kind, Some(WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet));
-    let has = |path: &[&str]| path.iter().try_fold(node, |node, key| node.get(key)).is_some();
+    let has = |path: &[&str]| node.get_path(path).is_some();
     let pod = node.at(&FieldPath::from(POD_SPEC_PATH)).map(PodSpec::new);
     let has_command = |container: Container<'_>| ["command", "args"].iter().any(|field| container.get(field).is_some());
     is_workload

@@ -86,7 +86,7 @@ impl<'a> ResolveInput<'a> {
 
     /// Returns the YAML node at a dot-separated path in the values, if there is one.
     fn yaml_node_at(&self, field: &str) -> Option<&'a Node> {
-        field.split('.').try_fold(&self.loaded.tree, |node, key| node.get(key))
+        self.loaded.tree.get_path(&field.split('.').collect::<Vec<_>>())
     }
 }
 

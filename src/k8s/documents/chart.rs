@@ -41,7 +41,7 @@ impl Origin {
             .filter_map(|line| line.strip_prefix(SOURCE_COMMENT_PREFIX))
             .last()
             .map(|path| path.trim().to_owned());
-        let annotations = node.get("metadata").and_then(|metadata| metadata.get("annotations"));
+        let annotations = node.get_path(&["metadata", "annotations"]);
         let filename = annotations.and_then(|annotations| annotations.get(Self::FILENAME)).and_then(Node::as_str);
         Self { source, filename: filename.map(str::to_owned) }
     }

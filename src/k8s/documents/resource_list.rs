@@ -128,7 +128,7 @@ pub fn is_internal_annotation(annotation: &str) -> bool {
 }
 
 fn annotation<'a>(item: &'a Node, name: &str) -> Option<&'a str> {
-    item.get("metadata")?.get("annotations")?.get(name)?.as_str()
+    item.get_path(&["metadata", "annotations", name])?.as_str()
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ pub fn read(list: Option<&Node>) -> Report<Vec<Patch>> {
 fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch {
     let patch_path = format!("patches[{index}]");
     let target_field = |name| {
-        let text = item.get("target").and_then(|target| target.get(name)).and_then(Node::as_str);
+        let text = item.get_path(&["target", name]).and_then(Node::as_str);
         text.filter(|text| !text.is_empty()).map(str::to_owned)
     };
     let target =

@@ -56,7 +56,7 @@ pub fn knows(api_version: &str, kind: &str) -> bool {
 fn check_object(object: &Node, path: &str) -> Diagnostics {
     let Some((api_version, kind)) = api_version_and_kind(object) else { return Diagnostics::new() };
     let Some(type_name) = types::type_of_kind(api_version, kind) else { return Diagnostics::new() };
-    let name = object.get("metadata").and_then(|metadata| metadata.get("name")).and_then(Node::as_str);
+    let name = object.get_path(&["metadata", "name"]).and_then(Node::as_str);
     walk::check(object, type_name, path, name.map_or_else(|| kind.to_owned(), |name| format!("{kind} `{name}`")))
 }
 

@@ -36,10 +36,7 @@ impl UsedNamesAndPorts {
         let current = ClusterDocument {
             identity: Identity::from_object(node),
             origin: origin.clone(),
-            location: node
-                .at(&FieldPath::from(["metadata", "name"]))
-                .or(node.get("kind"))
-                .and_then(|field| field.location),
+            location: node.get_path(&["metadata", "name"]).or(node.get("kind")).and_then(|field| field.location),
         };
         let index = self.clusters.len();
         let mut error = None;

@@ -60,7 +60,7 @@ pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[
 
 /// Returns true for an object that `helm test` runs.
 fn is_test_hook(object: &Object<'_>) -> bool {
-    let annotations = object.node.get("metadata").and_then(|metadata| metadata.get("annotations"));
+    let annotations = object.node.get_path(&["metadata", "annotations"]);
     let hooks = annotations.and_then(|annotations| annotations.get(HOOK_ANNOTATION)).and_then(|hook| hook.as_str());
     hooks.is_some_and(|hooks| hooks.split(',').any(|hook| hook.trim() == "test"))
 }

@@ -95,7 +95,7 @@ impl Policies {
         let (mut policies, mut namespaces) = (BTreeMap::new(), BTreeMap::new());
         for object in documents.iter().flat_map(documents::objects) {
             if object.identity.is_kind("", "Namespace") {
-                let entries = object.node.get("metadata").and_then(|metadata| metadata.get("labels")?.as_mapping());
+                let entries = object.node.get_path(&["metadata", "labels"]).and_then(Node::as_mapping);
                 let entries = entries.into_iter().flat_map(Mapping::iter);
                 let mut labels = Labels::new();
                 labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.scalar_to_string()?))));

@@ -128,7 +128,7 @@ fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec
 }
 
 fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node> {
-    container.env().iter().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
+    container.env().find(|entry| entry.name() == Some(name)).map(view::EnvVar::node)
 }
 
 /// Returns weak evidence if `name` suggests a role. `describe` builds the text of the evidence from `name`.

@@ -174,7 +174,7 @@ fn ingress_backends(context: &LintContext<'_>) -> BTreeMap<(Option<String>, Stri
             if let Some(service) = backend.get("service")
                 && let Some(node) = service.get("name")
                 && let Some(name) = node.as_str()
-                && service.get("port").and_then(|port| port.get("name")?.as_str()) != Some("metrics")
+                && service.get_path(&["port", "name"]).and_then(Node::as_str) != Some("metrics")
             {
                 let field = Fact { value: (), field: "backend".to_owned(), location: node.location, section: None };
                 services.insert((object.identity.namespace.clone(), name.to_owned()), (Entrance::Ingress, field));
@@ -194,9 +194,9 @@ fn host_entrance(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Entr
     let (entrance, name, node) = if let Some(node) = server.pod.host_network() {
         (Entrance::HostNetwork, "hostNetwork", node)
     } else {
-        let node = server.container_spec.ports().iter().find_map(|port| {
-            let host_port = port.get("hostPort")?;
-            let number = port.get("containerPort")?.scalar_to_string()?.parse().ok()?;
+        let node = server.container_spec.ports().find_map(|port| {
+            let host_port = port.host_port()?;
+            let number = port.container_port()?.scalar_to_string()?.parse().ok()?;
             client_ports(context, server, 0).contains(&number).then_some(host_port)
         })?;
         (Entrance::HostPort, "hostPort", node)
@@ -217,7 +217,7 @@ fn service_entrance(context: &LintContext<'_>, service: &Service) -> Option<Entr
         "NodePort" => Some(Entrance::NodePort),
         "LoadBalancer" => {
             let object = context.object(&service.place)?;
-            let annotations = object.get("metadata").and_then(|metadata| metadata.get("annotations")?.as_mapping());
+            let annotations = object.get_path(&["metadata", "annotations"]).and_then(Node::as_mapping);
             let is_internal = annotations
                 .into_iter()
                 .flat_map(Mapping::iter)

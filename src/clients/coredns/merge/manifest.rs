@@ -61,7 +61,7 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
             if !object.identity.is_kind("", "ConfigMap") {
                 continue;
             }
-            let Some(text) = object.node.get("data").and_then(|data| data.get(COREFILE_KEY)) else { continue };
+            let Some(text) = object.node.get_path(&["data", COREFILE_KEY]) else { continue };
             let Some(corefile) = text.as_str() else { continue };
             let span = text.location.map_or(Span::new(0, 0), |location| location.span);
             let places = SourceMap::from_yaml_string(source, input, span, corefile);

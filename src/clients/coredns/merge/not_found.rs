@@ -36,7 +36,7 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
         let tree = document.read()?;
         for object in documents::objects(&tree) {
             let known_object = HELP_BY_OBJECT_NAME.iter().find(|(name, _)| *name == object.identity.name);
-            let name = object.node.get("metadata").and_then(|metadata| metadata.get("name"));
+            let name = object.node.get_path(&["metadata", "name"]);
             // Point at an object that has its own help text, or else at the first object.
             if descriptions.is_empty() || known_object.is_some() {
                 location = name.unwrap_or(object.node).location;

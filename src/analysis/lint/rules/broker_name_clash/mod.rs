@@ -94,7 +94,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         return None;
     }
     let name = server.config.get("brokerName").filter(|name| !has_placeholder(&name.value))?;
-    let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
+    let is_single_node = server.pod.get_path(&["nodeSelector", "kubernetes.io/hostname"]).is_some();
     let message =
         msg!("every node runs a broker named `{}`: these brokers overwrite each other's routes", name.value.trim());
     let help = "remove `brokerName`, so that it defaults to the Pod or node name";

@@ -99,7 +99,7 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
 /// Checks the syntax of `spec.nameServers` in a custom resource of the RocketMQ Operator.
 fn check_operator_name_servers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     let managed = workload.operated.as_ref()?;
-    let list = object.get("spec")?.get("nameServers")?;
+    let list = object.get_path(&["spec", "nameServers"])?;
     let problem = syntax_problem(managed.role, list.as_str()?)?;
     Some(problem_to_finding(problem, list.location))
 }

@@ -10,7 +10,7 @@ use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Message, msg, nearest};
 use crate::k8s::documents::Object;
 use crate::k8s::schema;
-use crate::k8s::view::WorkloadKind;
+use crate::k8s::view::{ContainerPort, WorkloadKind};
 use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 124, name: "object-refused" };
@@ -102,7 +102,7 @@ pub(crate) fn check_kind_spelling(object: &Object<'_>) -> Option<Diagnostic> {
 
 /// Reports an invalid `metadata.name`. A Service needs a DNS label, and other kinds need a DNS subdomain.
 fn check_object_name(object: &Node) -> Option<Diagnostic> {
-    let name = object.get("metadata")?.get("name")?;
+    let name = object.get_path(&["metadata", "name"])?;
     let message = "the API server rejects this object: its name is invalid";
     if object.get("kind").and_then(Node::as_str) == Some("Service") {
         check_name(name, is_dns_label, message, DNS_LABEL_HELP)
@@ -113,7 +113,7 @@ fn check_object_name(object: &Node) -> Option<Diagnostic> {
 
 fn check_namespace(object: &Node) -> Option<Diagnostic> {
     let message = "the API server rejects this object: its namespace is invalid";
-    check_name(object.get("metadata")?.get("namespace")?, is_dns_label, message, DNS_LABEL_HELP)
+    check_name(object.get_path(&["metadata", "namespace"])?, is_dns_label, message, DNS_LABEL_HELP)
 }
 
 fn check_container_name(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -197,8 +197,7 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     let name = server
         .container_spec
         .ports()
-        .iter()
-        .filter_map(|port| port.get("name"))
+        .filter_map(ContainerPort::name)
         .find(|name| name.as_str().is_some_and(|name| !is_valid_port_name(name)))?;
     let message = "Kubernetes rejects this Pod: a port name must be at most 15 lower-case letters, digits and `-`";
     Some(Diagnostic::error(CODE, message).at(name.location).help("choose a different value"))

@@ -38,7 +38,7 @@ fn check_admission(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         for claim in templates.iter().chain(own) {
             for violation in admission.check_claim(&to_json(claim)) {
                 let finding = Diagnostic::warning(CODE, msg!("a LimitRange rejects this PVC: {}", violation.reason));
-                let name = claim.get("metadata").and_then(|metadata| metadata.get("name"));
+                let name = claim.get_path(&["metadata", "name"]);
                 findings
                     .push(finding.at(name.and_then(|name| name.location)).help("change the size or the LimitRange"));
             }

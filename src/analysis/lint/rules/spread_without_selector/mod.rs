@@ -51,10 +51,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 fn check_workload(context: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     // Skip a workload that runs no RocketMQ component.
     context.inventory.components_of(workload).next()?;
-    let template = object.get("spec")?.get("template")?;
+    let template = object.get_path(&["spec", "template"])?;
     let constraint =
         template.get("spec")?.items("topologySpreadConstraints").iter().find(|node| counts_no_pods(node))?;
     let no_labels = Node::generated(Mapping::new());
-    let selector = object.get("spec")?.get("selector").unwrap_or(&no_labels);
+    let selector = object.get_path(&["spec", "selector"]).unwrap_or(&no_labels);
     Some(finding(constraint, &format!("labelSelector: {}", write::flow(selector))))
 }

@@ -84,7 +84,7 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
     } else {
         // Skip workloads that `rmq` rendered: it omits `fsGroup` only where the platform assigns one. Also skip
         // workloads with a ready Pod, which proves that the volume is writable.
-        let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.scalar_to_string());
+        let ready = server.object.get_path(&["status", "readyReplicas"]).and_then(Node::scalar_to_string);
         if server.is_rendered_by_rmq() || ready.is_some_and(|count| count != "0") {
             return None;
         }

@@ -81,7 +81,7 @@ fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
             return None;
         }
         let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
-        let mut map_names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
+        let mut map_names = volumes.iter().filter_map(|volume| volume.get_path(&["configMap", "name"])?.as_str());
         let config = map_names.find_map(|name| broker_config_by_map.get(&(&workload.identity.namespace, name)))?;
         let claim_size = workload.volumes.first()?.claim_size.as_ref()?;
         check_size(ModelSource::Manifests, claim_size, &config.entries)
