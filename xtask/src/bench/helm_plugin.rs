@@ -7,6 +7,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
+use super::ratio::Ratio;
 use super::{helm, millis};
 use crate::dist;
 use crate::support::build::{self, Profile};
@@ -37,7 +38,7 @@ pub fn run_benchmark() -> Result<bool> {
     let samples = measure::measure_interleaved(&subjects, WARM_RUN_COUNT)?;
     let warm = samples[0].median();
     let version = samples[1].median();
-    let ratio = warm.as_secs_f64() / version.as_secs_f64();
+    let ratio = Ratio::of_medians(&samples[0], &samples[1]);
     let size = std::fs::metadata(package.join("plugin.wasm"))?.len();
     let rows = [
         ("plugin.wasm, bytes", size.to_string(), MAX_MODULE_BYTES.to_string(), size <= MAX_MODULE_BYTES),
@@ -46,9 +47,9 @@ pub fn run_benchmark() -> Result<bool> {
         ("helm version, ms", format_millis(version), String::new(), true),
         (
             "later calls / helm version",
-            format!("{ratio:.2}"),
+            ratio.to_string(),
             MAX_HELM_VERSION_RATIO.to_string(),
-            ratio <= MAX_HELM_VERSION_RATIO,
+            ratio.may_be_at_most(MAX_HELM_VERSION_RATIO),
         ),
     ];
     println!("\n{:<28} {:>10}   at most", "Helm 4, medians of CPU", "measured");

@@ -9,8 +9,9 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::measure::{self, BenchmarkSubject};
-use super::scale::MAX_GROWTH_RATIO;
-use super::scale::report_budget_row;
+use super::millis;
+use super::ratio::Ratio;
+use super::scale::{benchmark_growth, report_budget_row};
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
@@ -53,15 +54,12 @@ pub fn run_benchmark() -> Result<bool> {
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, kubeconform_ms] = measure::mean_millis::<2>(&samples);
-    println!(
-        "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
-        rmq_ms / kubeconform_ms
-    );
+    let [rmq_ms, kubeconform_ms] = [0, 1].map(|index| millis(samples[index].mean()));
+    let ratio = Ratio::of_means(&samples[0], &samples[1]);
+    println!("\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {ratio}");
     let quarter = benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter_file);
-    let [quarter_ms, all_ms] = measure::measure_growth([&quarter, &subjects[0]])?;
-    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", all_ms / quarter_ms);
-    Ok(is_small && rmq_ms < kubeconform_ms && all_ms / quarter_ms <= MAX_GROWTH_RATIO)
+    let is_linear = benchmark_growth("lint, four times the clusters", [&quarter, &subjects[0]])?;
+    Ok(is_small && ratio.may_be_at_most(1.0) && is_linear)
 }
 
 /// Lints 61 MiB of rendered clusters, and returns whether the peak memory is at most ten times that.

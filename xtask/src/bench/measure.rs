@@ -25,7 +25,7 @@ pub struct BenchmarkSubject {
 pub struct CpuTimeSamples(Vec<Duration>);
 
 impl CpuTimeSamples {
-    fn new(mut samples: Vec<Duration>) -> Self {
+    pub(super) fn new(mut samples: Vec<Duration>) -> Self {
         samples.sort();
         Self(samples)
     }
@@ -42,7 +42,14 @@ impl CpuTimeSamples {
         self.0.get(index).copied().unwrap_or_default()
     }
 
-    fn mean(&self) -> Duration {
+    /// Returns the 95% confidence interval of the median, from the ranks of the samples.
+    pub(super) fn median_interval(&self) -> [Duration; 2] {
+        let count = f64::from(u32::try_from(self.0.len()).unwrap_or(u32::MAX));
+        let margin = (0.98 / count.sqrt()).min(0.5);
+        [self.quantile(0.5 - margin), self.quantile(0.5 + margin)]
+    }
+
+    pub(super) fn mean(&self) -> Duration {
         let count = u32::try_from(self.0.len()).unwrap_or(u32::MAX);
         self.0.iter().sum::<Duration>().checked_div(count).unwrap_or_default()
     }
@@ -96,19 +103,11 @@ fn interleave(
     Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
 }
 
-/// Returns the mean CPU time of each of the first `N` subjects, in milliseconds.
-///
-/// Use it to compare a short program with a long one. A shared machine alternates between fast and slow periods: a long
-/// run averages over both, while the median of a few short runs reflects only one.
-pub fn mean_millis<const N: usize>(samples: &[CpuTimeSamples]) -> [f64; N] {
-    std::array::from_fn(|index| samples.get(index).map_or(0.0, |samples| super::millis(samples.mean())))
-}
-
-/// Returns the mean CPU times, in milliseconds, for a small input and for one that is four times as large.
+/// Returns the CPU times for a small input and for one that is four times as large.
 ///
 /// The speed of a shared machine changes by more than the tolerance for growth. Each large run therefore shares one
 /// core with four consecutive small runs, so that both see the same speed.
-pub fn measure_growth([small, large]: [&BenchmarkSubject; 2]) -> Result<[f64; 2]> {
+pub fn measure_growth([small, large]: [&BenchmarkSubject; 2]) -> Result<[CpuTimeSamples; 2]> {
     const MIN_ROUNDS: usize = 2;
     const MIN_DURATION: Duration = Duration::from_secs(10);
     #[cfg(target_os = "linux")]
@@ -121,7 +120,7 @@ pub fn measure_growth([small, large]: [&BenchmarkSubject; 2]) -> Result<[f64; 2]
         large_times.push(await_cpu_time(large_run).with_context(|| large.name.clone())?);
         small_times.extend(times.with_context(|| small.name.clone())?);
     }
-    Ok(mean_millis(&[small_times, large_times].map(CpuTimeSamples::new)))
+    Ok([small_times, large_times].map(CpuTimeSamples::new))
 }
 
 /// Runs a program and returns the user and system time that it and its children took.

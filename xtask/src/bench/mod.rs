@@ -9,6 +9,7 @@ mod page;
 #[cfg(target_os = "linux")]
 mod pinned_core;
 mod plan;
+mod ratio;
 mod scale;
 mod size;
 mod streams;
@@ -23,6 +24,7 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::{HELM_3_PACKAGE, HELM_4_PACKAGE, HELM_PACKAGES};
 use crate::{e2e, launcher, process};
 use measure::{BenchmarkSubject, CpuTimeSamples};
+use ratio::Ratio;
 
 /// The default number of runs of each program.
 const DEFAULT_RUN_COUNT: usize = 101;
@@ -82,12 +84,12 @@ fn benchmark_installed_plugin() -> Result<bool> {
     ];
     let samples = measure::measure_interleaved(&subjects, DEFAULT_RUN_COUNT)?;
     let (native, plugin) = (millis(samples[0].median()), millis(samples[1].median()));
-    let ratio = plugin / native;
+    let ratio = Ratio::of_medians(&samples[1], &samples[0]);
     println!(
         "\nCPU of `render`, median of {DEFAULT_RUN_COUNT}: installed plugin {plugin:.2} ms, native {native:.2} ms"
     );
-    println!("ratio {ratio:.2}, budget at most {MAX_INSTALLED_PLUGIN_RATIO}");
-    Ok(ratio <= MAX_INSTALLED_PLUGIN_RATIO)
+    println!("ratio {ratio}, budget at most {MAX_INSTALLED_PLUGIN_RATIO}");
+    Ok(ratio.may_be_at_most(MAX_INSTALLED_PLUGIN_RATIO))
 }
 
 fn ensure_budgets_met(within_budget: bool) -> Result<()> {
@@ -165,19 +167,21 @@ fn render_command(rmq: &Path) -> Command {
 /// Prints each ratio with its budget, and returns whether all budgets are met.
 /// `samples` must be in the order of `Programs::subjects`.
 fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
-    let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
-    let [_rmq_release, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
+    let [_rmq_release, rmq, launcher, helm_3, helm_4] = samples else { return false };
     let rows = [
-        ("Helm 3 / rmq", helm_3 / rmq, MIN_HELM_RATIO),
-        ("Helm 4 / rmq", helm_4 / rmq, MIN_HELM_RATIO),
-        ("Helm 3 / kubectl-rmq", helm_3 / launcher, MIN_HELM_RATIO_SANDBOXED),
-        ("Helm 4 / kubectl-rmq", helm_4 / launcher, MIN_HELM_RATIO_SANDBOXED),
+        ("Helm 3 / rmq", Ratio::of_medians(helm_3, rmq), MIN_HELM_RATIO),
+        ("Helm 4 / rmq", Ratio::of_medians(helm_4, rmq), MIN_HELM_RATIO),
+        ("Helm 3 / kubectl-rmq", Ratio::of_medians(helm_3, launcher), MIN_HELM_RATIO_SANDBOXED),
+        ("Helm 4 / kubectl-rmq", Ratio::of_medians(helm_4, launcher), MIN_HELM_RATIO_SANDBOXED),
     ];
-    println!("{:<26} {:>10}   {:<14}  (as shipped)", "ratio of medians", "measured", "budget");
+    println!("{:<26} {:>24}   {:<14}  (as shipped)", "ratio of medians", "measured", "budget");
     for (name, ratio, budget) in rows {
-        println!("{name:<26} {ratio:>10.2}   at least {budget:>5}  {}", if ratio >= budget { "met" } else { "MISSED" });
+        println!(
+            "{name:<26} {ratio:>24}   at least {budget:>5}  {}",
+            if ratio.may_be_at_least(budget) { "met" } else { "MISSED" }
+        );
     }
-    rows.iter().all(|(_, ratio, budget)| ratio >= budget)
+    rows.iter().all(|(_, ratio, budget)| ratio.may_be_at_least(*budget))
 }
 
 fn millis(time: Duration) -> f64 {

@@ -8,6 +8,8 @@ use anyhow::{Context, Result};
 use rmq::values::{API_VERSION, KIND};
 
 use super::measure::{self, BenchmarkSubject};
+use super::millis;
+use super::ratio::Ratio;
 use crate::support::build::{self, Profile};
 
 /// The number of objects in the small and the large input.
@@ -71,14 +73,19 @@ fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
 /// Prints the CPU times for an input and one that is four times as large, and returns whether they grow linearly.
 pub(super) fn benchmark_growth(name: &str, subjects: [&BenchmarkSubject; 2]) -> Result<bool> {
     let [small, large] = measure::measure_growth(subjects)?;
-    Ok(report_budget_row(name, &format!("{small:>8.1} {large:>8.1}"), large / small, MAX_GROWTH_RATIO))
+    let measured = format!("{:>8.1} {:>8.1}", millis(small.mean()), millis(large.mean()));
+    Ok(report_ratio(name, &measured, Ratio::of_means(&large, &small), MAX_GROWTH_RATIO))
 }
 
 /// Prints one row of the results table, and returns whether `ratio` is within `budget`.
 pub(super) fn report_budget_row(name: &str, measured: &str, ratio: f64, budget: f64) -> bool {
-    let status = if ratio <= budget { "met" } else { "MISSED" };
-    println!("{name:<34} {measured} {ratio:>7.2}  budget at most {budget}: {status}");
-    ratio <= budget
+    report_ratio(name, measured, Ratio::exact(ratio), budget)
+}
+
+fn report_ratio(name: &str, measured: &str, ratio: Ratio, budget: f64) -> bool {
+    let status = if ratio.may_be_at_most(budget) { "met" } else { "MISSED" };
+    println!("{name:<34} {measured} {ratio:>7}  budget at most {budget}: {status}");
+    ratio.may_be_at_most(budget)
 }
 
 /// Writes a benchmark input to the file `name` in `target/bench/scale`, and returns its path.

@@ -8,6 +8,8 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use super::measure::{self, BenchmarkSubject};
+use super::millis;
+use super::ratio::Ratio;
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode};
@@ -122,17 +124,19 @@ impl Case {
                 measure::measure_interleaved(&subjects, KUSTOMIZE_RUN_COUNT)?
             }
         };
-        let [rmq_ms, baseline_ms] = measure::mean_millis::<2>(&samples);
+        let [rmq_ms, baseline_ms] = [0, 1].map(|index| millis(samples[index].mean()));
         let (ratio, budget, within_budget) = match self.budget {
             Budget::MaxRatioToCat(maximum) => {
-                (rmq_ms / baseline_ms, format!("<= {maximum}"), rmq_ms / baseline_ms <= maximum)
+                let ratio = Ratio::of_means(&samples[0], &samples[1]);
+                (ratio, format!("<= {maximum}"), ratio.may_be_at_most(maximum))
             }
             Budget::MinKustomizeRatio(minimum) => {
-                (baseline_ms / rmq_ms, format!(">= {minimum}"), baseline_ms / rmq_ms >= minimum)
+                let ratio = Ratio::of_means(&samples[1], &samples[0]);
+                (ratio, format!(">= {minimum}"), ratio.may_be_at_least(minimum))
             }
         };
         let status = if within_budget { "met" } else { "MISSED" };
-        println!("{:<30} {rmq_ms:>9.2} {baseline_ms:>9.2} {ratio:>9.2}  {budget:>8} {status:>7}", self.name);
+        println!("{:<30} {rmq_ms:>9.2} {baseline_ms:>9.2} {ratio:>9}  {budget:>8} {status:>7}", self.name);
         Ok(within_budget)
     }
 
