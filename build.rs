@@ -88,8 +88,8 @@ fn write_rule_pages(texts: &BTreeMap<PathBuf, String>, out_dir: &Path) -> Result
     Ok(fs::write(out_dir.join("rule_pages.rs"), format!("&[{list}]"))?)
 }
 
-/// Writes a Rust expression for each text to the text's own path in `OUT_DIR`: a string literal, or with the feature
-/// `compressed-text`, its offsets in the archive.
+/// Writes each text to its own path in `OUT_DIR`. With the feature `compressed-text`, writes the archive, and instead
+/// of each text its offsets, as a Rust expression.
 fn write_embedded_texts(texts: &BTreeMap<PathBuf, String>, out_dir: &Path) -> Result<()> {
     const BEST_COMPRESSION: u8 = 10;
 
@@ -100,7 +100,7 @@ fn write_embedded_texts(texts: &BTreeMap<PathBuf, String>, out_dir: &Path) -> Re
         archive.push_str(text);
         let target = out_dir.join(path);
         fs::create_dir_all(target.with_file_name(""))?;
-        fs::write(target, if is_compressed { format!("{offsets:?}") } else { format!("{text:?}") })?;
+        fs::write(target, if is_compressed { format!("{offsets:?}") } else { text.clone() })?;
     }
     if is_compressed {
         let compressed = miniz_oxide::deflate::compress_to_vec(archive.as_bytes(), BEST_COMPRESSION);

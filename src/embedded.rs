@@ -33,7 +33,10 @@ impl EmbeddedText {
 /// Embeds a file that build.rs lists. The arguments are the parts of its path, from the root of the package.
 macro_rules! embed {
     ($($path:literal),+) => {{
-        #[allow(clippy::unreadable_literal, clippy::unicode_not_nfc, reason = "generated code")]
+        #[cfg(not(feature = "compressed-text"))]
+        let file = include_str!(concat!(env!("OUT_DIR"), "/", $($path),+));
+        #[cfg(feature = "compressed-text")]
+        #[allow(clippy::unreadable_literal, reason = "generated code")]
         let file = include!(concat!(env!("OUT_DIR"), "/", $($path),+));
         $crate::embedded::EmbeddedText(file)
     }};

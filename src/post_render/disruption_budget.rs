@@ -8,7 +8,7 @@ use crate::analysis::discovery::{Inventory, Selector, Workload};
 use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
-use crate::yaml::{FieldPath, Node, Value, mapping};
+use crate::yaml::{Node, Value, mapping};
 
 pub(super) const PASS: Pass = Pass {
     name: "disruption-budget",

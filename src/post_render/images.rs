@@ -49,7 +49,7 @@ fn image_references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, 
         }
     }
     for (index, volume) in spec.volumes().enumerate() {
-        let field = volume.get_path(&["image", "reference"]);
+        let field = volume.node().get_path(&["image", "reference"]);
         if let Some(reference) = field.and_then(Node::as_str) {
             references.push((path.clone().key("volumes").index(index).key("image").key("reference"), reference));
         }

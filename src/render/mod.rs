@@ -239,7 +239,7 @@ impl ObjectRenderer {
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();
-    lines.sort();
+    lines.sort_unstable();
     digest::hex(lines.join("\n").as_bytes()).chars().take(naming::CONTENT_HASH_LENGTH).collect()
 }
 

@@ -154,7 +154,8 @@ impl Builder {
     }
 
     fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
-        if self.budget.has_too_many_values() {
+        // `skim` discards most values, so it needs no limit.
+        if self.stored_content == StoredContent::All && self.budget.has_too_many_values() {
             let message = "the document has more than 10,000,000 values";
             return Err(ParseError::new(
                 spanned.range,

@@ -32,7 +32,7 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     }
     join_cluster_in_namespace(inventory, &mut clusters, &unconnected);
     for cluster in &mut clusters {
-        cluster.sort();
+        cluster.sort_unstable();
     }
     clusters
 }

@@ -4,7 +4,7 @@ use super::labels::{Labels, labels};
 use super::workload::controlling_owner;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
-use crate::yaml::{FieldPath, Node, Value};
+use crate::yaml::{Node, Value};
 
 /// The Pods and Nodes in the input.
 #[derive(Clone, Debug, Default)]

@@ -7,7 +7,7 @@ use super::{Inventory, Selector, Workload, agent, is_rendered_by_rmq};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
-use crate::yaml::{FieldPath, Node};
+use crate::yaml::Node;
 
 /// Scheduling constraints and live status of a workload, which failure analysis needs.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{policies, port_claims, port_clashes, values};
-use crate::analysis::discovery::{Inventory, Workload};
+use crate::analysis::discovery::Inventory;
 use crate::analysis::lint::{self, SkippedFile, rules};
 use crate::analysis::load::{InputItem, LoadedInput, load};
 use crate::cluster::model::Model;

@@ -12,7 +12,7 @@ use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{self, Document, Identity};
 use crate::render::render_selected;
 use crate::values::resource;
-use crate::yaml::{FieldPath, Node, write};
+use crate::yaml::{Node, write};
 
 /// A port that a Service or a workload occupies on nodes: a node port, a host port or a port on the host network.
 pub(super) struct PortClaim {

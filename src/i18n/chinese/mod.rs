@@ -56,7 +56,7 @@ static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         .chain([CONNECTOR_TRANSLATIONS, STATUS_TRANSLATIONS])
         .flat_map(parse_entries)
         .collect();
-    catalogue.sort();
+    catalogue.sort_unstable();
     catalogue
 });
 

@@ -8,7 +8,7 @@ use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{Identity, Origin};
 use crate::render::Rendered;
-use crate::yaml::{FieldPath, Node};
+use crate::yaml::Node;
 
 /// The object names and node ports of the clusters seen so far.
 #[derive(Default)]

@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 
 use super::sources::Sources;
-use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort, selects_components};
+use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort};
 use crate::analysis::discovery::server::Server;
 use crate::analysis::discovery::{Container, Expression, Labels, Selector};
 use crate::clients::connectivity::AllowedSource;
@@ -344,8 +344,6 @@ fn add_peers<'a>(rule: &'a Rule, sources: &mut Sources<'a>) -> Option<()> {
     for peer in &rule.peers {
         match peer {
             RulePeer::Pods { namespaces: None, pods: None } => return None,
-            // Helm overwrites the label by which `Components` is recognised.
-            RulePeer::Pods { namespaces: None, pods: Some(pods) } if selects_components(pods) => {}
             RulePeer::Components(_) => {}
             RulePeer::Pods { namespaces, pods } => sources.pods.extend([(namespaces.as_ref(), pods.as_ref())]),
             RulePeer::IpBlock { cidr, except } => sources.blocks.extend([(cidr.as_str(), except.as_slice())]),

@@ -224,7 +224,7 @@ impl InventoryIndex {
         workload: &Workload,
         selector: &'a Selector,
     ) -> impl Iterator<Item = (usize, &'a Workload)> {
-        let mut seen: BTreeSet<String> = BTreeSet::new();
+        let mut seen = BTreeSet::new();
         let candidates =
             self.workloads.get(namespace_of(&workload.identity), [self.rarest_label_key(&selector.labels)]);
         let candidates = candidates.filter_map(|position| Some((position, inventory.workloads.get(position)?)));

@@ -12,7 +12,7 @@ use crate::diagnostic::{Message, msg};
 use crate::k8s::load_balancer::{self, SOURCE_RANGES_ANNOTATION, is_internal_annotation, restricts_sources};
 use crate::rocketmq::{Version, ports};
 use crate::values::{Exposure, ServiceType};
-use crate::yaml::Mapping;
+use crate::yaml::{Mapping, Node};
 
 /// How a port is exposed.
 #[derive(Clone, Copy, PartialEq)]

@@ -18,7 +18,6 @@ use crate::cluster::Role;
 use crate::cluster::model::{Group, Model};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::k8s::view::WorkloadKind;
-use crate::yaml::FieldPath;
 
 pub(crate) const CODE: Code = Code { number: 311, name: "broker-name-clash" };
 

@@ -269,8 +269,8 @@ fn service_problem(
 /// init container has these addresses in its variable `JOINED`.
 fn is_joined_name_server(server: &Server<'_>, host: &str) -> bool {
     let variables = server.pod.init_containers().flat_map(Container::env);
-    let lists = variables.filter(|variable| variable.get("name").is_some_and(|name| name.as_str() == Some("JOINED")));
-    let mut addresses = lists.filter_map(|variable| variable.get("value")?.as_str()).flat_map(str::split_whitespace);
+    let lists = variables.filter(|variable| variable.name() == Some("JOINED"));
+    let mut addresses = lists.filter_map(|variable| variable.value()?.as_str()).flat_map(str::split_whitespace);
     addresses.any(|address| address.rsplit_once(':').is_some_and(|(joined, _)| joined == host))
 }
 

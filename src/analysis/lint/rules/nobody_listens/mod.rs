@@ -109,7 +109,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
 /// Returns true if any container in the server's Pod declares a port with this name.
 fn has_named_port(server: &Server<'_>, name: &str) -> bool {
     let ports = server.pod.containers().flat_map(Container::ports);
-    ports.filter_map(|port| port.get("name")?.as_str()).any(|port_name| port_name == name)
+    ports.filter_map(|port| port.name()?.as_str()).any(|port_name| port_name == name)
 }
 
 fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Message {
