@@ -27,7 +27,7 @@ fn the_package_has_every_embedded_file_and_no_tests() {
         let included = text_includes.chain(byte_includes).map(|rest| (source.parent().unwrap(), rest));
         let embedded = non_test_code.split("embed!(\"").skip(1).map(|rest| (root, rest));
         for (directory, rest) in included.chain(embedded) {
-            let path = rest.split("\")").next().unwrap();
+            let path = rest.split("\")").next().unwrap().replace("{code}", "RMQ201");
             let file = directory.join(path).canonicalize().unwrap();
             assert!(packaged.contains(&file), "{} is not in the package", file.display());
             embedded_files += 1;

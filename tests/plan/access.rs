@@ -227,7 +227,9 @@ fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
     assert!(plan_text(&assess(&old, &new)).contains("who can connect to RocketMQ Dashboard"));
 
     let protected = manifests(&[only_from("ns", "a"), only_from("store", "a")]) + &server("store", "mqbroker");
-    let with_proxy = plan_text(&assess(&protected, &(protected.clone() + &server("gateway", "mqproxy"))));
+    let proxy =
+        workload("gateway", "image: 'apache/rocketmq:5.5.0', command: [sh, mqproxy], ports: [{containerPort: 8081}]");
+    let with_proxy = plan_text(&assess(&protected, &(protected.clone() + &proxy)));
     assert!(with_proxy.contains("access control is removed"), "{with_proxy}");
 
     let cilium = manifests(&[])

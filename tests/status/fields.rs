@@ -8,17 +8,18 @@ const ASSESSED: &str = "\
     cleanFileForciblyEnable clients cluster commitLogDiskRatio commitLogMaxOffset commitLogMinOffset config \
     consumeQueueDiskRatio consumeType consumed consumerGroupCount controllers count dLegerPeers deadLetters \
     deleteFileBatchMax detail diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio dispatchBehindBytes \
-    earliestMessageTimeStamp enableControllerMode enableDLegerCommitLog expectedGroups fileReservedTime flow group \
-    groups ha hasConsumerStats hasExpired hasProgressed hasUnregisteredConsumer id inSync inSyncReplicas isLeader \
-    isMaster kind lag lastConsumed laterStats leader mappedFileSizeCommitLog master messageModel minInSyncReplicas \
-    name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills outOfSync overdue \
+    earliestMessageTimeStamp enableControllerMode enableDLegerCommitLog epoch expectedGroups fileReservedTime flow \
+    group groups ha hasConsumerStats hasExpired hasProgressed hasUnregisteredConsumer id inSync inSyncReplicas \
+    isLeader isMaster kind lag lastConsumed laterStats leader mappedFileSizeCommitLog master masterEpoch messageModel \
+    minInSyncReplicas name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills \
+    outOfSync overdue \
     pageCacheLockTimeMills peers produced proxies putMessageFailedTimes queue queues replicas request responded \
     retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqSnapshot sendThreadPoolQueueCapacity \
     sendThreadPoolQueueHeadWaitTimeMills sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum \
     timerReadBehind topic totalReplicas waitTimeMillsInSendQueue";
 
 /// Each field with the reason why no check reads it.
-const INFORMATIONAL: [(&str, &str); 11] = [
+const INFORMATIONAL: [(&str, &str); 10] = [
     ("brokerVersionDesc", "versions differ during every upgrade"),
     ("consumerGroup", "the group's missing facts are assessed instead of the failed request"),
     ("controllerAddr", "the collector follows it, and the controllers are assessed"),
@@ -26,7 +27,6 @@ const INFORMATIONAL: [(&str, &str); 11] = [
     ("flushDiskType", "it is a choice, which `survives` assesses"),
     ("language", "it helps to find a client"),
     ("masterAddress", "the master's connections and the replica's progress are assessed instead"),
-    ("masterEpoch", "only the controllers report it"),
     ("maxOffset", "it repeats `commitLogMaxOffset`"),
     ("offset", "it repeats the replica's `commitLogMaxOffset`"),
     ("putTps", "an idle cluster is healthy"),

@@ -77,7 +77,7 @@ fn roles_come_from_evidence_not_from_names_alone() {
         (
             "{name: broker, image: mq, ports: [{containerPort: 10911}], env: [{name: NAMESRV_ADDR, value: x}]}"
                 .to_owned(),
-            &[],
+            &["unsure Deployment mq/a"],
         ),
         ("{name: mqbroker, image: nginx}".to_owned(), &[]),
         ("{name: broker, image: 'corp/rocketmq-gateway:1', ports: [{containerPort: 8081}]}".to_owned(), &[]),

@@ -1685,7 +1685,7 @@ spec:
         summary: "Prometheus has no metrics from this RocketMQ cluster: it is down or is not being scraped."
         summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
-        runbook: "docs/metrics.md, RocketMQNotScraped"
+        runbook: "rmq explain RocketMQNotScraped"
     - alert: RocketMQNoMaster
       expr: |-
         absent(rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq", node_id="rocketmq-broker"}[120s]) > 0)
@@ -1700,7 +1700,7 @@ spec:
         summary: "Broker group rocketmq-broker has no master: producers cannot send to it."
         summary_zh: "Broker 组 rocketmq-broker 没有主 Broker：生产者无法向它发送消息。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQNoMaster"
+        runbook: "rmq explain RocketMQNoMaster"
     - alert: RocketMQCopyMissing
       expr: |-
         (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 2
@@ -1715,7 +1715,7 @@ spec:
         summary: "Broker group rocketmq-broker has at most one in-sync replica: messages are lost if that replica fails."
         summary_zh: "Broker 组 rocketmq-broker 最多只剩一个同步副本：该副本再故障就会丢失消息。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQCopyMissing"
+        runbook: "rmq explain RocketMQCopyMissing"
     - alert: RocketMQCopyMissing
       expr: |-
         (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 3
@@ -1730,7 +1730,7 @@ spec:
         summary: "Only {{ $value }} of 3 replicas in broker group rocketmq-broker are in sync."
         summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQCopyMissing"
+        runbook: "rmq explain RocketMQCopyMissing"
     - alert: RocketMQGuardMissing
       expr: |-
         max by (pod) (up{job="default/rocketmq", container="broker"} == 1)
@@ -1744,7 +1744,7 @@ spec:
         summary: "Broker {{ $labels.pod }} does not report a complete replication guard: a failover can lose acknowledged messages."
         summary_zh: "Broker {{ $labels.pod }} 未报告完整的复制保护：故障切换可能丢失已确认的消息。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQGuardMissing"
+        runbook: "rmq explain RocketMQGuardMissing"
     - alert: RocketMQSendsRefused
       expr: |-
         sum by (node_id) (rate(rocketmq_rpc_latency_milliseconds_count{job="default/rocketmq", request_code=~"send_.*", response_code=~"system_error|system_busy|service_not_available|flush_slave_timeout|slave_not_available|flush_disk_timeout"}[120s]))
@@ -1759,7 +1759,7 @@ spec:
         summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage }} of send requests."
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQSendsRefused"
+        runbook: "rmq explain RocketMQSendsRefused"
     - alert: RocketMQDiskAlmostFull
       expr: |-
         kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}
@@ -1773,8 +1773,8 @@ spec:
       annotations:
         summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at 90%."
         summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 90% 时 Broker 不再接收消息。"
-        command: "kubectl -n default exec rocketmq-broker-0 -- df -h /home/rocketmq/store"
-        runbook: "docs/metrics.md, RocketMQDiskAlmostFull"
+        command: "kubectl -n default describe pvc {{ $labels.persistentvolumeclaim }}"
+        runbook: "rmq explain RocketMQDiskAlmostFull"
     - alert: RocketMQUnconsumedNearDeletion
       expr: |-
         max by (consumer_group, topic) (
@@ -1794,7 +1794,7 @@ spec:
         summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
         summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQUnconsumedNearDeletion"
+        runbook: "rmq explain RocketMQUnconsumedNearDeletion"
     - alert: RocketMQRetentionShort
       expr: |-
         min by (node_id) (
@@ -1813,7 +1813,7 @@ spec:
         summary: "The volumes of broker group {{ $labels.node_id }} are too small for the retention of 72 hours: the oldest message is {{ $value | humanizeDuration }} old."
         summary_zh: "Broker 组 {{ $labels.node_id }} 的卷容纳不下 72 小时的保留期：最早的消息只保存了 {{ $value | humanizeDuration }}。"
         command: "kubectl -n default get pvc"
-        runbook: "docs/metrics.md, RocketMQRetentionShort"
+        runbook: "rmq explain RocketMQRetentionShort"
     - alert: RocketMQConsumersBehind
       expr: |-
         max by (consumer_group, topic) (
@@ -1830,7 +1830,7 @@ spec:
         summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest unconsumed message is {{ $value | humanizeDuration }} old."
         summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQConsumersBehind"
+        runbook: "rmq explain RocketMQConsumersBehind"
     - alert: RocketMQConsumersGone
       expr: |-
         max by (consumer_group, topic) (count_over_time(rocketmq_consumer_lag_messages{job="default/rocketmq", is_system="false"}[4200s])) > 20
@@ -1844,7 +1844,7 @@ spec:
         summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic {{ $labels.topic }}."
         summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQConsumersGone"
+        runbook: "rmq explain RocketMQConsumersGone"
     - alert: RocketMQProxyFailing
       expr: |-
         (count(up{job="default/rocketmq", container="proxy", ready="true"} == 1) or vector(0)) < 2
@@ -1858,7 +1858,7 @@ spec:
         summary: "Only {{ $value }} of 2 proxies are ready; the others are down or cannot find a broker."
         summary_zh: "2 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
-        runbook: "docs/metrics.md, RocketMQProxyFailing"
+        runbook: "rmq explain RocketMQProxyFailing"
     - alert: RocketMQControllerMissing
       expr: |-
         (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3
@@ -1872,7 +1872,7 @@ spec:
         summary: "Only {{ $value }} of 3 controllers are up: without a quorum, no new master can be elected."
         summary_zh: "3 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "docs/metrics.md, RocketMQControllerMissing"
+        runbook: "rmq explain RocketMQControllerMissing"
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1

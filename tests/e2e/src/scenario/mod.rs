@@ -186,6 +186,7 @@ pub const ALL: &[&Scenario] = &[
     &standalone::SCENARIO,
     &replicated::SCENARIO,
     &deployments::quota::SCENARIO,
+    &deployments::smallest::SCENARIO,
     &load_test::SCENARIO,
     &deployments::gateway::SCENARIO,
     &deployments::platform::SCENARIO,

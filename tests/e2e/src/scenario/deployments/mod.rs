@@ -7,6 +7,7 @@ pub mod platform;
 pub mod quota;
 pub mod restored;
 pub mod shared;
+pub mod smallest;
 mod traefik;
 pub mod version_4;
 pub mod volumes;

@@ -1,0 +1,121 @@
+---
+# Source: rmq/templates/smoke-test-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-smoke-test-bae325
+  namespace: default
+  labels:
+    app.kubernetes.io/component: smoke-test
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  backoffLimit: 0
+  activeDeadlineSeconds: 180
+  ttlSecondsAfterFinished: 600
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: smoke-test
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 5
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: smoke-test
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - /bin/sh
+        - "-c"
+        args:
+        - |
+          # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
+          mqadmin() {
+            in_time || return
+            java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
+              "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" -cp "$CLASS_PATH" \
+              org.apache.rocketmq.tools.command.MQAdminStartup "$@" -n "$NAMESRV_ADDR" >> /tmp/answer 2>> /tmp/errors
+          }
+          in_time() { [ "$(date +%s)" -lt "$deadline" ]; }
+          topic=rmq-smoke-test
+          body="smoke-$POD_UID"
+          message=
+          deadline=$(($(date +%s) + TIMEOUT))
+          while in_time; do
+            : > /tmp/answer
+            : > /tmp/errors
+            if [ -z "$message" ]; then
+              mqadmin updateTopic -c "$CLUSTER_NAME" -t "$topic" -r 1 -w 1
+              mqadmin sendMessage -t "$topic" -k "$body" -p "$body"
+              message=$(awk '$3 == "SEND_OK" { print $4 }' /tmp/answer)
+              [ -n "$message" ] && echo "SEND_OK $message"
+            fi
+            if [ -n "$message" ]; then
+              mqadmin queryMsgByUniqueKey -t "$topic" -i "$message"
+              read_back=$(cat "/tmp/rocketmq/msgbodys/$message" 2> /dev/null)
+              [ "$read_back" = "$body" ] && echo "read back $message: $read_back" && exit 0
+            fi
+            sleep 3
+          done
+          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
+          grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
+          exit 1
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_UID
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.uid
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: CLASS_PATH
+          value: "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - name: NAMESRV_ADDR
+          value: rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+        - name: CLUSTER_NAME
+          value: DefaultCluster
+        - name: TIMEOUT
+          value: "120"
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: logs
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi

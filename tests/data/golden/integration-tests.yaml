@@ -1,0 +1,994 @@
+---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-namesrv-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  namesrv.conf: |
+    listenPort=9876
+  rmq.namesrv.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/namesrv.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/namesrv.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-namesrv-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: namesrv
+    port: 9876
+    targetPort: 9876
+    protocol: TCP
+    appProtocol: tcp
+---
+# Source: rmq/templates/namesrv-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  serviceName: rocketmq-namesrv-headless
+  replicas: 1
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: namesrv
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: b8f8fe35faeb648d743954e1d22fe96b
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: namesrv
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      containers:
+      - name: namesrv
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms128m"
+        - "-Xmx128m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.namesrv.NamesrvStartup
+        - "-c"
+        - /etc/rocketmq/namesrv.conf
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: namesrv
+          containerPort: 9876
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: data
+          mountPath: /home/rocketmq/namesrv
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-namesrv-config
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
+      - name: data
+        emptyDir:
+          sizeLimit: 64Mi
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+data:
+  probe.sh: ""
+  run.sh: ""
+binaryData:
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
+  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-agent.jar: ""
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-broker-config-standalone
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+data:
+  rocketmq-broker-0.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=0
+    brokerRole=ASYNC_MASTER
+    storePathRootDir=/home/rocketmq/store
+    autoCreateTopicEnable=false
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    heartbeatThreadPoolNums=32
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    putMessageFutureThreadPoolNums=4
+    sendMessageThreadPoolNums=4
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=1
+  rmq.broker.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/broker.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/broker.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+    rmq.dev/group: "0"
+  ports:
+  - name: broker
+    port: 10911
+    targetPort: 10911
+    protocol: TCP
+    appProtocol: tcp
+---
+# Source: rmq/templates/broker-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=confirm"
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  serviceName: rocketmq-broker-headless
+  replicas: 1
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+      rmq.dev/mode: standalone
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: broker
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+        rmq.dev/group: "0"
+        rmq.dev/mode: standalone
+      annotations:
+        rmq.dev/config-checksum: "792c9b7289cdba7b39c0df470b4cc6da"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 120
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: broker
+                app.kubernetes.io/instance: rocketmq
+                app.kubernetes.io/name: rocketmq
+                rmq.dev/group: "0"
+      containers:
+      - name: broker
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:MaxDirectMemorySize=320m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.broker.BrokerStartup
+        - "-c"
+        - "/etc/rocketmq/$(POD_NAME).conf"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: ROCKSDB_SHAREDLIB_DIR
+          value: /tmp
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: broker
+          containerPort: 10911
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 10911
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 360
+        livenessProbe:
+          tcpSocket:
+            port: 10911
+          periodSeconds: 30
+          timeoutSeconds: 10
+          failureThreshold: 10
+        readinessProbe:
+          tcpSocket:
+            port: 10911
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 512Mi
+          limits:
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-broker-config-standalone
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: store
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      volumeMode: Filesystem
+      resources:
+        requests:
+          storage: 3Gi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-proxy-config-v2
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  rmq-proxy.json: |
+    {
+      "grpcServerPort": 8081,
+      "grpcShutdownTimeSeconds": 3,
+      "maxDelayTimeMills": 259200000,
+      "metricsExporterType": "PROM",
+      "metricsPromExporterHost": "0.0.0.0",
+      "metricsPromExporterPort": 5557,
+      "namesrvAddr": "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876",
+      "proxyMode": "CLUSTER",
+      "remotingAccessAddr": "rocketmq-proxy.default.svc.cluster.local",
+      "remotingListenPort": 8080,
+      "rocketMQClusterName": "DefaultCluster",
+      "topicRouteServiceCacheRefreshSeconds": 3,
+      "useEndpointPortFromRequest": true
+    }
+  rmq.proxy.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/proxy.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/proxy.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <logger name="RocketmqProxyWatermark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  proxy.sh: |
+    exec bash /opt/rmq-agent/probe.sh "$@"
+---
+# Source: rmq/templates/proxy-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: grpc
+    port: 8081
+    targetPort: 8081
+    protocol: TCP
+    appProtocol: tcp
+  # The port numbers must match: the proxies advertise the port that they listen on.
+  - name: remoting
+    port: 8080
+    targetPort: 8080
+    protocol: TCP
+    appProtocol: tcp
+---
+# Source: rmq/templates/proxy-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: proxy
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: e00f4926f05b48b61ee03a2fa226d640
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: proxy
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      containers:
+      - name: proxy
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
+        - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-XX:ActiveProcessorCount=4"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.proxy.ProxyStartup
+        - "-pc"
+        - /etc/rocketmq/rmq-proxy.json
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: NAMESRV_ADDR
+          value: rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+        - name: CLUSTER_NAME
+          value: DefaultCluster
+        - name: REMOTING_PORT
+          value: "8080"
+        ports:
+        - name: grpc
+          containerPort: 8081
+          protocol: TCP
+        - name: remoting
+          containerPort: 8080
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 720
+        livenessProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - ready
+          periodSeconds: 3
+          timeoutSeconds: 5
+          failureThreshold: 3
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sleep
+              - "5"
+        resources:
+          requests:
+            cpu: 100m
+            memory: 512Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-proxy-config-v2
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/metrics-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-metrics
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: metrics
+    port: 5557
+    targetPort: metrics
+    protocol: TCP
+    appProtocol: http
+---
+# Source: rmq/templates/topics-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-topics-000000
+  namespace: default
+  labels:
+    app.kubernetes.io/component: topics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: topics
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: topics
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - topics
+        - "topic orders 8 NORMAL"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: BROKERS
+          value: rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911
+        - name: NAMESRV_ADDR
+          value: rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
