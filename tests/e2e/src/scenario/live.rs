@@ -1,10 +1,12 @@
 //! Compares `status --live` and `plan --live` with the pipelines that they replace, natively and through the launcher.
 
+use std::time::Duration;
+
 use anyhow::{Result, ensure};
 use serde_json::Value;
 
 use super::shell::{Shell, create_symlink};
-use crate::process::EXIT_SUCCESS;
+use crate::process::{EXIT_SUCCESS, wait_for};
 
 const STATUS_PIPELINE: &str =
     "rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh | rmq status - -o json";
@@ -42,6 +44,12 @@ pub(super) fn check(shell: &Shell) -> Result<()> {
     std::fs::write(shell.dir.join("roles.yaml"), shell.read_code_block("docs/commands.md", "step: roles")?)?;
     shell.run(CREATE_USERS, EXIT_SUCCESS)?;
     std::fs::write(shell.dir.join("new.yaml"), "broker: {config: {fileReservedTime: 96}}")?;
+    // A controller that fell behind during the start restarts once, possibly after the first healthy report.
+    wait_for("healthy cluster", Duration::from_mins(3), || {
+        Ok(shell.run(&format!("{STATUS_PIPELINE} && {STATUS_PIPELINE}"), EXIT_SUCCESS).ok())
+    })?;
+    let snapshot = shell.run("rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh", EXIT_SUCCESS)?;
+    ensure!(snapshot.matches("\"epoch\":").count() == 3, "not every broker reports its epoch:\n{snapshot}");
     let expected_status = stable_fields(&shell.run(STATUS_PIPELINE, EXIT_SUCCESS)?)?;
     let expected_plan = shell.run(PLAN_PIPELINE, EXIT_SUCCESS)?;
     ensure!(expected_plan.contains("rocketmq-broker"), "the plan misses the change:\n{expected_plan}");
