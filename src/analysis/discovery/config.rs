@@ -242,9 +242,7 @@ impl ConfigText {
     /// Returns the distinct keys of the file.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
-            ParsedContent::Properties(settings) => {
-                settings.iter().map(|setting| setting.key.as_str()).collect::<BTreeSet<_>>()
-            }
+            ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
             ParsedContent::Json(node) => {
                 let entries = node.iter().filter_map(Node::as_mapping).flat_map(Mapping::iter);
                 entries.map(|entry| entry.key.as_str()).collect()

@@ -40,7 +40,8 @@ fn define(command: Command) -> Command {
     let version_help = "RocketMQ version; default: the latest supported version";
     command.args([
         arguments.help(
-            "A code such as RMQ601, a rule name, an alert, a client error, or a config key with an optional file name",
+            "A code such as RMQ601, a rule name, an alert, a client error, or a config key with an optional \
+             file name",
         ),
         flags::option("version", "VERSION", version_help),
     ])

@@ -138,7 +138,7 @@ fn subtract(ranges: Vec<RangeInclusive<u128>>, removed: &[RangeInclusive<u128>])
 
 impl<'a> Values<'a> {
     fn only(value: Option<&'a str>) -> Self {
-        Self { listed: [value].into_iter().collect::<BTreeSet<_>>(), is_complement: false }
+        Self { listed: BTreeSet::from([value]), is_complement: false }
     }
 
     fn contains(&self, value: Option<&'a str>) -> bool {
@@ -188,7 +188,7 @@ impl<'a> Region<'a> {
         for expression in &selector.expressions {
             let operator = expression.operator.as_str();
             let listed = match operator {
-                "In" | "NotIn" => expression.values.iter().map(|value| Some(value.as_str())).collect::<BTreeSet<_>>(),
+                "In" | "NotIn" => expression.values.iter().map(|value| Some(value.as_str())).collect(),
                 "Exists" | "DoesNotExist" => Values::only(None).listed,
                 _ => return None,
             };
