@@ -1,6 +1,8 @@
 //! `lint`: checks values, third-party manifests and RocketMQ config files.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+#[cfg(feature = "cli")]
+use std::collections::BTreeSet;
 
 use super::{policies, port_claims, port_clashes, values};
 use crate::analysis::discovery::Inventory;
