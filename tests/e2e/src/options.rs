@@ -8,7 +8,7 @@ use crate::node::NodeMode;
 
 /// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
 const USAGE_FLAGS: &str =
-    "[--all] [--real] [--shard I/N] [--seed N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
+    "[--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
 /// The parsed command line.
@@ -73,6 +73,8 @@ pub struct ScenarioInputs {
     pub on_rejection: OnRejection,
     /// The seed of the `chaos` scenarios.
     pub seed: Option<u64>,
+    /// The duration of `chaos-soak`.
+    pub minutes: Option<u64>,
 }
 
 /// What to do if the API server rejects the update of a StatefulSet.
@@ -102,6 +104,10 @@ impl Options {
                 "--seed" => {
                     let seed = arguments.next().and_then(|text| text.parse().ok());
                     options.inputs.seed = Some(seed.context("--seed takes a whole number")?);
+                }
+                "--minutes" => {
+                    let minutes = arguments.next().and_then(|text| text.parse().ok());
+                    options.inputs.minutes = Some(minutes.context("--minutes takes a whole number")?);
                 }
                 "--keep" => options.keep = true,
                 "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,

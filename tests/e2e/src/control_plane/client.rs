@@ -16,6 +16,9 @@ use super::kind;
 /// The field manager for server-side apply.
 const FIELD_MANAGER: &str = "kubectl";
 
+/// The time for the TCP and TLS handshakes. While many JVMs start, the API server can get no CPU for seconds.
+const CONNECT_TIMEOUT: Duration = Duration::from_mins(1);
+
 /// A client of one API server; clones share their connections.
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -186,7 +189,7 @@ impl Client {
         if let Some((content_type, _)) = body {
             request.headers_mut().insert("Content-Type", content_type.parse()?);
         }
-        let request = self.agent.configure_request(request).timeout_connect(Some(Duration::from_secs(5))).build();
+        let request = self.agent.configure_request(request).timeout_connect(Some(CONNECT_TIMEOUT)).build();
         self.agent.run(request).with_context(|| format!("{method} {path}"))
     }
 
@@ -199,9 +202,10 @@ impl Client {
     }
 }
 
-/// Returns true if a request got no response or a 5xx status.
+/// Returns true if a request got no response, or a status that asks for a retry.
 pub fn is_unavailable(error: &anyhow::Error) -> bool {
-    error.downcast_ref::<ApiError>().is_none_or(|api_error| api_error.status >= 500)
+    error.is::<ureq::Error>()
+        || error.downcast_ref::<ApiError>().is_some_and(|api_error| matches!(api_error.status, 429 | 500..))
 }
 
 /// Returns true if the API server rejected a request with this status.

@@ -18,7 +18,7 @@ use super::spec::{Pod, RestartPolicy};
 use super::status::{ContainerState, StatusInputs, is_unready};
 use super::volumes::{VolumeBuilder, parse_quantity};
 use super::{SharedState, create};
-use crate::control_plane::client::is_unavailable;
+use crate::control_plane::client::{has_status, is_unavailable};
 
 /// The initial restart back-off, which doubles with each restart. A real kubelet starts at 10 s.
 const INITIAL_BACK_OFF: Duration = Duration::from_secs(1);
@@ -199,7 +199,10 @@ impl PodWorker {
     /// Starts the init or regular container at `index`. If its volumes or its configuration are not available yet,
     /// marks the container as waiting and schedules a retry.
     fn start_container(&mut self, kind: ContainerKind, index: usize) -> Result<()> {
-        let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
+        let dirs = match self.volumes.prepare(&self.pod, &self.dir.join("volumes")) {
+            Err(error) if is_unavailable(&error) => Err(format!("{error:#}")),
+            result => result?,
+        };
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
         let states = if kind == ContainerKind::Init { &mut self.init } else { &mut self.containers };
         let state = &mut states[index];
@@ -266,10 +269,13 @@ impl PodWorker {
         self.is_terminating = true;
         self.report_status()?;
         let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
-        match self.shared.client.delete(&self.handle.object_reference(), &options) {
-            // 409 Conflict: the UID precondition failed, so a new Pod of the same name has replaced this one.
-            Err(error) if crate::control_plane::client::has_status(&error, 409) => Ok(()),
-            result => result,
+        loop {
+            match self.shared.client.delete(&self.handle.object_reference(), &options) {
+                // 409 Conflict: the UID precondition failed, so a new Pod of the same name has replaced this one.
+                Err(error) if has_status(&error, 409) => return Ok(()),
+                Err(error) if is_unavailable(&error) => thread::sleep(Duration::from_millis(500)),
+                result => return result,
+            }
         }
     }
 

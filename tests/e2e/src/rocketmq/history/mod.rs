@@ -73,6 +73,8 @@ pub struct TopicStats {
     pub acknowledged: usize,
     /// The acknowledgement time of each message that was neither consumed nor dead-lettered, in order.
     pub lost: Vec<u64>,
+    /// The highest number of times that a consumer rejected a lost message.
+    pub lost_after_rejections: u32,
     /// The number of further lost messages, which [`History::excuse_pending_retries`] allows.
     pub excused: usize,
     /// The number of messages that were consumed more than once.
@@ -206,7 +208,10 @@ impl Topic {
                 continue;
             }
             stats.acknowledged += 1;
-            stats.lost.extend(message.is_lost().then_some(acknowledged_ms));
+            if message.is_lost() {
+                stats.lost.push(acknowledged_ms);
+                stats.lost_after_rejections = stats.lost_after_rejections.max(message.rejected);
+            }
             stats.excused += usize::from(message.is_undelivered() && message.is_excused);
             stats.retried += usize::from(message.rejected > 0 && message.consumed > 0);
             stats.dead_lettered += usize::from(message.is_dead_lettered);
@@ -262,7 +267,8 @@ impl fmt::Display for TopicStats {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{} acknowledged, {} lost", self.acknowledged, self.lost.len())?;
         if let (Some(first), Some(last)) = (self.lost.first(), self.lost.last()) {
-            write!(out, " (acknowledged from {} to {})", clock_time(*first), clock_time(*last))?;
+            let (first, last, rejections) = (clock_time(*first), clock_time(*last), self.lost_after_rejections);
+            write!(out, " (acknowledged from {first} to {last}, rejected up to {rejections} times)")?;
         }
         for (count, label) in [
             (self.excused, "retries lost by old brokers"),

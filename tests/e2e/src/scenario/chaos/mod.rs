@@ -76,7 +76,11 @@ pub const SOAK: Scenario = Scenario {
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::GrpcMixture, Tool::Java8],
     run: |harness, measured| {
-        run(harness, &Profile { deck: plan::full_deck(), is_soak: true, ..Profile::default() }, measured)
+        let soak = match harness.inputs.minutes {
+            Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
+            None => Soak { time: Duration::from_hours(1), faults: 60 },
+        };
+        run(harness, &Profile { deck: plan::full_deck(), soak: Some(soak), ..Profile::default() }, measured)
     },
 };
 
@@ -102,9 +106,6 @@ const WORST_CASE_EPISODES: &[&[Fault]] = &[
     ],
 ];
 
-const SOAK_TIME: Duration = Duration::from_hours(1);
-const SOAK_FAULTS: usize = 60;
-
 const UPGRADE_TIMEOUT: Duration = Duration::from_mins(7);
 
 /// The time for every producer to resume once the servers are healthy. Clients cache routes and addresses for 30 s.
@@ -112,6 +113,13 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_mins(3);
 
 /// A broker can list a consumer twice until its old connection expires. Retries then take another 40 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_mins(3);
+
+/// The minimum length of a soak. It also continues until every kind of fault has occurred.
+#[derive(Clone, Copy)]
+struct Soak {
+    time: Duration,
+    faults: usize,
+}
 
 /// The cluster, load and faults of a run.
 struct Profile {
@@ -126,9 +134,15 @@ struct Profile {
     /// Installs [`RELEASED_MANIFESTS`], and upgrades them before the first fault.
     is_upgraded: bool,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
-    is_soak: bool,
+    soak: Option<Soak>,
     /// The pause between two sends of each producer. The default saturates two cores.
     send_interval: Duration,
+}
+
+impl Profile {
+    fn has_every_fault(&self, counts: &BTreeMap<Card, usize>) -> bool {
+        self.deck.iter().all(|card| counts.contains_key(card))
+    }
 }
 
 impl Default for Profile {
@@ -140,7 +154,7 @@ impl Default for Profile {
             settings: "",
             is_secured: false,
             is_upgraded: false,
-            is_soak: false,
+            soak: None,
             send_interval,
         }
     }
@@ -149,13 +163,14 @@ impl Default for Profile {
 fn run(harness: &mut Harness, profile: &Profile, measured: &mut Measurements) -> Result<()> {
     let seed = match harness.inputs.seed {
         Some(seed) => seed,
-        None if profile.is_soak => unix_millis(SystemTime::now())?,
+        None if profile.soak.is_some() => unix_millis(SystemTime::now())?,
         None => 1,
     };
     log_note(measured, format!("--seed {seed}"));
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    let image_dir = if profile.is_soak { testbed.tools.project.join("target/e2e") } else { testbed.scratch.path("") };
+    let image_dir =
+        if profile.soak.is_some() { testbed.tools.project.join("target/e2e") } else { testbed.scratch.path("") };
     let disks = Disks::mount(testbed, &image_dir)?;
     let release = prepare(harness, profile)?;
     let released = if profile.is_upgraded { Some(released_cluster(&release)?) } else { None };
@@ -253,17 +268,18 @@ fn inject_all(
         }
         overlaps += injected.len() - 1;
         episodes.extend(postponed.into_iter().map(|fault| vec![fault]));
-        let has_soaked = begin.elapsed() >= SOAK_TIME && counts.values().sum::<usize>() >= SOAK_FAULTS;
-        if profile.is_soak && has_soaked {
+        let Some(soak) = profile.soak else { continue };
+        let has_soaked = begin.elapsed() >= soak.time && counts.values().sum::<usize>() >= soak.faults;
+        if has_soaked && profile.has_every_fault(&counts) {
             break;
         }
-        if profile.is_soak && episodes.is_empty() {
+        if episodes.is_empty() {
             episodes.extend(plan::deal(&profile.deck, &mut random));
         }
     }
     let list: Vec<String> = counts.iter().map(|(card, count)| format!("{count} x {card}")).collect();
     let (total, minutes) = (counts.values().sum::<usize>(), begin.elapsed().as_secs() / 60);
     log_note(measured, format!("{total} faults in {minutes} min, {overlaps} overlaps: {}", list.join(", ")));
-    let has_every_fault = profile.deck.iter().all(|card| counts.contains_key(card));
+    let has_every_fault = profile.has_every_fault(&counts);
     Assertion::Coverage.check(has_every_fault && overlaps > 0, || "a fault or an overlap is missing".to_owned())
 }
