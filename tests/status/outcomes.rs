@@ -95,6 +95,14 @@ fn contradictions_are_findings() {
 }
 
 #[test]
+fn a_missing_epoch_is_unknown_unless_the_collector_is_too_old_to_read_it() {
+    let collected_by = |revision: u64| mutated(&healthy(), |snapshot| snapshot["revision"] = revision.into());
+    assert_check(&collected_by(2), 816, Passed, "Healthy");
+    assert_check(&collected_by(3), 816, Unknown, "these masters did not report their epoch");
+    assert_ne!(assess(&collected_by(3)).health, Health::Healthy);
+}
+
+#[test]
 fn the_master_must_be_in_the_latest_epoch() {
     for (controllers, master, replica, state, expected) in [
         (4, 4, 4, Passed, "Healthy"),

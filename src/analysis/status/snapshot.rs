@@ -15,6 +15,7 @@ pub(super) const VERSION: u64 = 1;
 pub(super) struct Snapshot {
     /// 0 if the collector could not yet read proxies, dead letters, message flow and broadcasting offsets.
     /// 1 if it could not yet read the state of the replication guard.
+    /// 2 if it could not yet read the brokers' epochs.
     #[serde(default)]
     pub(super) revision: u64,
     /// The collector's clock, which may differ from the brokers' clocks.

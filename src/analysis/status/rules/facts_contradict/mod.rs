@@ -14,6 +14,9 @@ pub(super) const CODE: Code = Code { number: 816, name: "facts-contradict" };
 /// The collector runs for up to 30 s after it reads its clock.
 const CLOCK_TOLERANCE_SECONDS: u64 = 60;
 
+/// The first snapshot revision whose collector reads the brokers' epochs.
+const EPOCH_REVISION: u64 = 3;
+
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
@@ -34,6 +37,13 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     let mut contradictions = Vec::new();
     for group in topology.groups.values() {
         compare_brokers(topology, group, &mut contradictions);
+        if let [master] = group.masters.as_slice()
+            && snapshot.revision >= EPOCH_REVISION
+            && master.is_enabled("enableControllerMode")
+            && master.epoch.is_none()
+        {
+            outcome.unknown(msg!("these masters did not report their epoch"), Some(&topology.name(&master.address)));
+        }
     }
     let mut leaders_by_peers = BTreeMap::new();
     for leader in snapshot.controllers.iter().filter(|controller| controller.is_leader == Some(true)) {

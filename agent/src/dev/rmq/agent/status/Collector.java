@@ -38,7 +38,7 @@ public final class Collector {
     private static final int FORMAT_VERSION = 1;
 
     /** Rises when optional facts are added, so that readers can tell missing from not collected. */
-    private static final int REVISION = 2;
+    private static final int REVISION = 3;
 
     private final Settings settings;
     private final Servers servers;
