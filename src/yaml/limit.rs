@@ -11,6 +11,53 @@ const MAX_COPIED_BYTES: u64 = 64 << 20;
 /// The limit on the values written in one document. A `List` of 64 MiB has fewer, even as compact JSON.
 const MAX_LITERAL_VALUES: u64 = 10_000_000;
 
+/// Returns true if the flow collection at the start of `text` certainly has too many values.
+///
+/// This takes milliseconds, where the parser needs seconds to reach the limit.
+pub(super) fn has_too_many_entries(text: &[u8]) -> bool {
+    text.len() as u64 > 2 * MAX_LITERAL_VALUES && count_separators(text) > MAX_LITERAL_VALUES
+}
+
+/// Returns a lower bound for the number of commas between the entries of a flow collection, at any depth.
+/// Stops counting at a comment, a tag, or a quote that may be part of a plain scalar.
+fn count_separators(text: &[u8]) -> u64 {
+    let (mut count, mut depth, mut index) = (0, 0_usize, 0);
+    while let Some(&byte) = text.get(index) {
+        match byte {
+            b'[' | b'{' => depth += 1,
+            b']' | b'}' if depth > 1 => depth -= 1,
+            b',' => count += 1,
+            b'"' | b'\'' if starts_scalar(text.get(..index).unwrap_or_default()) => index = closing_quote(text, index),
+            b']' | b'}' | b'"' | b'\'' | b'#' | b'!' => break,
+            _ if depth == 0 => break,
+            _ => {}
+        }
+        index += 1;
+    }
+    count
+}
+
+/// Returns true if a new scalar starts after this part of a flow collection.
+fn starts_scalar(before: &[u8]) -> bool {
+    match before.trim_ascii_end() {
+        [.., b'[' | b'{' | b','] | [.., b'"' | b'\'', b':'] => true,
+        trimmed @ [.., b':'] => trimmed.len() < before.len(),
+        _ => false,
+    }
+}
+
+/// Returns the offset of the quote that closes the one at `start`, or of the end of the text.
+fn closing_quote(text: &[u8], start: usize) -> usize {
+    let mut index = start + 1;
+    loop {
+        match (text.get(start), text.get(index..).unwrap_or_default()) {
+            (Some(b'"'), [b'\\', ..]) | (Some(b'\''), [b'\'', b'\'', ..]) => index += 2,
+            (quote, [byte, ..]) if quote != Some(byte) => index += 1,
+            _ => return index,
+        }
+    }
+}
+
 /// The cost of copying a YAML value once for an alias: its number of values, its size and its depth.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct CopyCost {
@@ -100,5 +147,26 @@ impl AliasBudget {
         let excess = self.decoded_values.clamp(SMALL_DOCUMENT_VALUES, LARGE_DOCUMENT_VALUES) - SMALL_DOCUMENT_VALUES;
         // Interpolate linearly from 0.99 down to 0.10, a drop of 0.89.
         0.99 - 0.89 * (excess as f64 / (LARGE_DOCUMENT_VALUES - SMALL_DOCUMENT_VALUES) as f64)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_commas_between_entries_are_counted() {
+        for (text, count) in [
+            ("[a, [b, c], {d: e}]\nnext: x, y, z", 3),
+            (r#"{"a":"x,\",y","b": 'x,'',y', c: "\\", d}"#, 3),
+            ("[a, it's, b, 'c,d']", 1),
+            ("[a:'b, c]\nnext: ',,'", 0),
+            ("[a, # b, c\n d]", 1),
+            ("[!<a,b> c]", 0),
+            ("a: b, c]", 0),
+            ("[a, \"b,,", 1),
+        ] {
+            assert_eq!(count_separators(text.as_bytes()), count, "{text}");
+        }
     }
 }

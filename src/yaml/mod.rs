@@ -29,6 +29,7 @@ pub use breaks::is_break;
 pub use build::{list, mapping};
 pub use mapping::{Entry, Mapping};
 pub use node::{Node, Value};
+pub(crate) use parse::skim_within_limit;
 pub use parse::{Duplicates, parse, skim, split_diagnostic};
 pub use path::{FieldPath, Step};
 pub(crate) use scalar::is_tag_mismatch;

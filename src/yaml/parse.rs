@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use super::error::ParseError;
 use super::event::{self, Event, SpannedEvent};
-use super::limit::{AliasBudget, CopyCost};
+use super::limit::{self, AliasBudget, CopyCost};
 use super::mapping_builder::{self, MappingBuilder};
 use super::{MAX_DEPTH, Node, TOO_DEEP_MESSAGE, Value, breaks, comma, scalar, typo};
 use crate::diagnostic::source::{Location, SourceId, Span};
@@ -59,10 +59,15 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
 ///
 /// # Errors
 ///
-/// Fails like [`parse`] with [`Duplicates::LastWins`].
+/// Fails like [`parse`] with [`Duplicates::LastWins`], but accepts any number of values.
 pub fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
-    let builder = Builder { stored_content: StoredContent::Object, ..Builder::new(source, Duplicates::LastWins) };
+    let builder = Builder { limits_values: false, ..Builder::for_skim(source) };
     build_tree(builder, text, span).map_err(|error| error.into_diagnostic(source).into())
+}
+
+/// Like [`skim`], but refuses a document that has too many values for [`parse`].
+pub(crate) fn skim_within_limit(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
+    build_tree(Builder::for_skim(source), text, span).map_err(|error| error.into_diagnostic(source).into())
 }
 
 fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, ParseError> {
@@ -75,7 +80,13 @@ fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, Pars
         breaks::reject_unicode_breaks(text, range.clone())?;
     }
     let empty = Node { value: Value::Null, location: Some(builder.locate(range.start..range.start)) };
-    event::read(text, range, |spanned| builder.handle_event(spanned))?;
+    let end = range.end;
+    event::read(text, range, |spanned| {
+        if builder.limits_values {
+            builder.check_value_count(&spanned, text.as_bytes().get(spanned.range.start..end).unwrap_or_default())?;
+        }
+        builder.handle_event(spanned)
+    })?;
     Ok(builder.root.unwrap_or(empty))
 }
 
@@ -127,6 +138,7 @@ enum Collection {
 struct Builder {
     /// How much of the root collection is stored.
     stored_content: StoredContent,
+    limits_values: bool,
     source: SourceId,
     duplicates: Duplicates,
     stack: Vec<OpenCollection>,
@@ -140,6 +152,7 @@ impl Builder {
     fn new(source: SourceId, duplicates: Duplicates) -> Self {
         Self {
             stored_content: StoredContent::All,
+            limits_values: true,
             source,
             duplicates,
             stack: Vec::new(),
@@ -149,20 +162,28 @@ impl Builder {
         }
     }
 
+    fn for_skim(source: SourceId) -> Self {
+        Self { stored_content: StoredContent::Object, ..Self::new(source, Duplicates::LastWins) }
+    }
+
     fn locate(&self, range: Range<usize>) -> Location {
         Location { source: self.source, span: Span::new(range.start, range.end) }
     }
 
-    fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
-        // `skim` discards most values, so it needs no limit.
-        if self.stored_content == StoredContent::All && self.budget.has_too_many_values() {
+    /// Fails if the document has too many values. `rest` is its text from this event on.
+    fn check_value_count(&self, spanned: &SpannedEvent<'_>, rest: &[u8]) -> Result<(), ParseError> {
+        let opens_outermost_flow = spanned.is_flow
+            && matches!(spanned.event, Event::SequenceStart | Event::MappingStart)
+            && !self.stack.last().is_some_and(|parent| parent.is_flow);
+        if self.budget.has_too_many_values() || (opens_outermost_flow && limit::has_too_many_entries(rest)) {
             let message = "the document has more than 10,000,000 values";
-            return Err(ParseError::new(
-                spanned.range,
-                message,
-                "split the document; Kubernetes stores no object this large",
-            ));
+            let help = "split the document; Kubernetes stores no object this large";
+            return Err(ParseError::new(spanned.range.clone(), message, help));
         }
+        Ok(())
+    }
+
+    fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
         match spanned.event {
             Event::Scalar { ref text, is_plain } => self.handle_scalar(&spanned, text, is_plain),
             Event::SequenceStart | Event::MappingStart => {
@@ -325,5 +346,34 @@ impl Builder {
             Collection::Mapping(mapping) => Some(mapping),
             Collection::Sequence(_) => None,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::diagnostic::source::Sources;
+
+    #[test]
+    fn a_document_may_have_ten_million_values() {
+        let text = "- a\n- b\n";
+        let source = Sources::default().add("list.yaml", text);
+        for (earlier_values, is_accepted) in [(9_999_997, true), (9_999_998, false)] {
+            let mut builder = Builder::new(source, Duplicates::LastWins);
+            for _ in 0..earlier_values {
+                builder.budget.count_value();
+            }
+            assert_eq!(build_tree(builder, text, Span::new(0, text.len())).is_ok(), is_accepted);
+        }
+    }
+
+    #[test]
+    fn a_flow_list_past_the_limit_is_refused_at_its_start() {
+        let text = format!("x: [{}1]", "1,".repeat(10_000_001));
+        let source = Sources::default().add("list.yaml", "");
+        let refusal = build_tree(Builder::for_skim(source), &text, Span::new(0, text.len())).unwrap_err();
+        let refusal = refusal.into_diagnostic(source);
+        assert_eq!(refusal.message, "the document has more than 10,000,000 values");
+        assert_eq!(refusal.location.unwrap().span.range().start, "x: ".len());
     }
 }

@@ -1,7 +1,7 @@
 //! The config files in the `ConfigMaps` of the input, and which of them a container can see.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, FileId};
@@ -36,13 +36,17 @@ impl<'a> ConfigFileIndex<'a> {
     pub(super) fn new(maps: &'a [ConfigMap]) -> Self {
         let (mut maps_by_name, mut keys) = (ByNamespace::default(), ByNamespace::default());
         let mut candidates = Vec::with_capacity(maps.len());
+        // Every broker group repeats the same file of ACL users, which can be large.
+        let mut roles_by_file = BTreeMap::new();
         for (map_index, map) in maps.iter().enumerate() {
             maps_by_name.add(map.identity.namespace.as_deref(), &map.identity.name, map_index);
             let mut config_files = Vec::new();
             for (entry_index, entry) in map.entries.iter().enumerate() {
                 keys.add(None, &format!("{map_index}/{}", entry.key), entry_index);
-                if let Some((role, identifying_keys)) = entry.identifying_keys() {
-                    config_files.push((role, FileId { map: map_index, entry: entry_index }, identifying_keys));
+                let file = (entry.key.as_str(), entry.text.value.as_str());
+                if let Some((role, identifying)) = roles_by_file.entry(file).or_insert_with(|| entry.identifying_keys())
+                {
+                    config_files.push((*role, FileId { map: map_index, entry: entry_index }, identifying.clone()));
                 }
             }
             candidates.push(config_files);

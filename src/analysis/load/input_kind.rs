@@ -108,7 +108,10 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
 /// Tells values from manifests by the first document that is not empty.
 fn detect_yaml(text: &str) -> Option<InputKind> {
     let documents = documents::split(Sources::new().add("", ""), text).ok()?;
-    let first = documents.iter().map_while(|document| document.skim().ok()).find(|node| node.as_mapping().is_some())?;
+    let first = documents
+        .iter()
+        .map_while(|document| document.skim_within_limit().ok())
+        .find(|node| node.as_mapping().is_some())?;
     let fields = first.as_mapping()?;
     if first.get("kind").and_then(|kind| kind.as_str()) == Some("RocketMQCluster") {
         Some(InputKind::Values)

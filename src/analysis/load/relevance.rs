@@ -129,5 +129,8 @@ pub(crate) fn is_ambiguous_values(text: &str) -> bool {
     let is_ambiguous = |fields: &Mapping| {
         has_only_values_keys(fields) && ["broker", "namesrv", "external"].iter().any(|key| fields.get(key).is_some())
     };
-    documents.iter().filter_map(|document| document.skim().ok()).any(|node| node.as_mapping().is_some_and(is_ambiguous))
+    documents
+        .iter()
+        .filter_map(|document| document.skim_within_limit().ok())
+        .any(|node| node.as_mapping().is_some_and(is_ambiguous))
 }

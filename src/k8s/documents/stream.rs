@@ -48,7 +48,7 @@ pub fn is_without_objects(stream: &[u8]) -> bool {
         return false;
     }
     let text = String::from_utf8_lossy(stream);
-    let is_object = |document: &Document<'_>| match document.skim() {
+    let is_object = |document: &Document<'_>| match document.skim_within_limit() {
         Ok(node) => is_manifest(&node),
         Err(_) => has_type_meta_key(document.content()),
     };
@@ -91,9 +91,14 @@ impl<'a> Document<'a> {
     ///
     /// # Diagnostics
     ///
-    /// Reports the same diagnostics as [`Document::read`].
+    /// Reports the same diagnostics as [`Document::read`], but accepts any number of values.
     pub fn skim(&self) -> Result<Node, Diagnostics> {
         yaml::skim(self.source, self.stream, self.chunk.content)
+    }
+
+    /// Like [`Document::skim`], but refuses a document that has too many values for [`Document::read`].
+    pub(crate) fn skim_within_limit(&self) -> Result<Node, Diagnostics> {
+        yaml::skim_within_limit(self.source, self.stream, self.chunk.content)
     }
 
     /// Returns the document's text, including the preceding separator line.

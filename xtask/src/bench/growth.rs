@@ -15,7 +15,7 @@ const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.y
 type InputWriter = fn(&str, usize) -> Result<Vec<PathBuf>>;
 
 /// The benchmark cases: a label, the larger input size, the `rmq` arguments, and the function that writes the input.
-const CASES: [(&str, usize, &[&str], InputWriter); 8] = [
+const CASES: [(&str, usize, &[&str], InputWriter); 10] = [
     ("lint, 20,000 ACL accounts", 20_000, &["lint"], write_acl_accounts),
     ("lint, 2,000 equal directories", 2000, &["lint"], |name, count| Ok(vec![write_cluster_directories(name, count)?])),
     ("lint, the same files by name", 2000, &["lint"], write_cluster_files),
@@ -26,6 +26,8 @@ const CASES: [(&str, usize, &[&str], InputWriter); 8] = [
     ("import, 20,000 ACL accounts", 20_000, &["import"], write_acl_accounts),
     ("import, 50,000 topics", 50_000, &["import"], write_topics),
     ("plan, 20,000 other Deployments", 20_000, &["plan"], write_unrelated_deployments),
+    ("plan, 1,000 ACL users in 10 groups", 1000, &["plan"], write_acl_user_change),
+    ("plan, 8,000 joined name servers", 8000, &["plan", "--name", "billing"], write_join_change),
 ];
 
 /// Measures each case at a quarter of its size and at full size, and prints the CPU time and peak memory.
@@ -114,6 +116,30 @@ fn write_unrelated_deployments(name: &str, count: usize) -> Result<Vec<PathBuf>>
         )
     })?;
     Ok([paths.as_slice(), &paths].concat())
+}
+
+/// Writes old and new values, which differ in the last of `count` ACL users.
+fn write_acl_user_change(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    let head = "broker: {groups: 10}\nacl:\n  enabled: true\n  adminSecret: admin\n  users:\n";
+    write_list_change(name, count, head, |index| {
+        format!("  - {{name: user{index:05}, secret: s{index}, rules: [{{topic: t{index}}}]}}\n")
+    })
+}
+
+/// Writes old and new values, which differ in the last of `count` joined name servers.
+fn write_join_change(name: &str, count: usize) -> Result<Vec<PathBuf>> {
+    let head = "clusterName: Billing\nnamesrv:\n  replicas: 0\n  join:\n";
+    write_list_change(name, count, head, |index| format!("  - 10.{}.{}.1:9876\n", index / 250, index % 250))
+}
+
+/// Writes two files that end in a list. The first one lacks the last of `count` items.
+fn write_list_change(name: &str, count: usize, head: &str, make_item: fn(usize) -> String) -> Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for (side, length) in [("old", count - 1), ("new", count)] {
+        let items: String = (0..length).map(make_item).collect();
+        paths.push(write_input(&format!("{name}-{side}"), &format!("{head}{items}"))?);
+    }
+    Ok(paths)
 }
 
 /// Writes directories that each hold the same cluster, and returns their parent.

@@ -108,7 +108,7 @@ fn interleave(
 /// The speed of a shared machine changes by more than the tolerance for growth. Each large run therefore shares one
 /// core with four consecutive small runs, so that both see the same speed.
 pub fn measure_growth([small, large]: [&BenchmarkSubject; 2]) -> Result<[CpuTimeSamples; 2]> {
-    const MIN_ROUNDS: usize = 2;
+    const MIN_ROUNDS: usize = 6;
     const MIN_DURATION: Duration = Duration::from_secs(10);
     #[cfg(target_os = "linux")]
     let _pinned = super::pinned_core::PinnedCore::new()?;
