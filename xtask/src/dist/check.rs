@@ -36,7 +36,7 @@ const RENDER_ARGS: [&str; 3] = ["render", "-n", "mq"];
 
 /// Builds and tests all release artifacts.
 pub fn run() -> Result<()> {
-    let artifacts = build_release(Profile::Dist)?;
+    let artifacts = build_release(Profile::Dist, &Platform::buildable_on_host())?;
     release::write_checksums_and_signatures(&artifacts.dir, Some(PLACEHOLDER_DOWNLOAD_URL), None)?;
     let expected = process::output(Command::new(build::native_binary("rmq", Profile::Dev)?).args(RENDER_ARGS))?;
     for platform in Platform::buildable_on_host() {

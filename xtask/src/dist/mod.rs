@@ -82,36 +82,37 @@ impl PackageSpec {
     }
 }
 
-/// The prerequisites for cross-compiling on Linux.
-const PREREQUISITES: &[Prerequisite] = &[
-    Prerequisite::RustToolchain,
-    Prerequisite::CCompiler,
-    Prerequisite::CrossCompilers,
-    Prerequisite::Node,
-    Prerequisite::Npm,
-];
+/// The prerequisites on Linux, apart from the cross compilers.
+const PREREQUISITES: &[Prerequisite] =
+    &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm];
 
 /// Builds the release, and prints its checksums and directory.
 pub fn run(args: &[String]) -> Result<()> {
-    if !args.is_empty() {
-        bail!("usage: cargo xtask dist");
+    let platforms = match args {
+        [] => Platform::buildable_on_host(),
+        [flag] if flag == "--host" => vec![Platform::host()?],
+        _ => bail!("usage: cargo xtask dist [--host]"),
+    };
+    // Apple's toolchain already targets both macOS architectures, and the web UI is packaged on Linux.
+    if cfg!(target_os = "linux") {
+        prerequisites::require(PREREQUISITES)?;
+        if platforms.len() > 1 {
+            prerequisites::require(&[Prerequisite::CrossCompilers])?;
+        }
     }
-    // Apple's toolchain already targets both macOS architectures.
-    prerequisites::require(if cfg!(target_os = "linux") { PREREQUISITES } else { &[] })?;
-    let artifacts = build_release(Profile::Dist)?;
+    let artifacts = build_release(Profile::Dist, &platforms)?;
     release::write_checksums_and_signatures(&artifacts.dir, None, None)?;
     print!("{}", std::fs::read_to_string(artifacts.dir.join(CHECKSUMS_FILE))?);
     println!("{}", artifacts.dir.display());
     Ok(())
 }
 
-/// Builds the packages for every platform that this machine can target. On Linux, adds the image and the SBOM.
-fn build_release(profile: Profile) -> Result<Artifacts> {
-    let platforms = Platform::buildable_on_host();
+/// Builds the packages for these platforms. For Linux, adds the image and the SBOM.
+fn build_release(profile: Profile, platforms: &[Platform]) -> Result<Artifacts> {
     let libraries = libraries::list_shipped_libraries()?;
     let notices = libraries::render_licence_notices(&libraries)?;
-    let artifacts = build_packages(profile, &platforms, Some(&notices))?;
-    let linux: Vec<Platform> = platforms.into_iter().filter(|platform| platform.os == "linux").collect();
+    let artifacts = build_packages(profile, platforms, Some(&notices))?;
+    let linux: Vec<Platform> = platforms.iter().copied().filter(|platform| platform.os == "linux").collect();
     if !linux.is_empty() {
         let image = image::build_image_archive(profile, &linux, &notices)?;
         write(&artifacts.dir.join(format!("rmq-{VERSION}-image.tar")), &image)?;

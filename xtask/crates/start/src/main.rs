@@ -18,7 +18,8 @@ usage: cargo xtask TASK
   prove [--all] [STEP…]  runs the rest of the CI suite; --all adds the slow, exhaustive steps
   web [dist]             builds the web UI in target/page, as a site and as one file; dist optimises it
   web --serve [PORT]     starts the web UI's development server, with live reload
-  dist                   builds the release in target/packages/dist; Linux builds for Linux and Windows
+  dist [--host]          builds the release in target/packages/dist; Linux builds for Linux and Windows,
+                         or with --host only for this machine
   release DIR URL [KEY]  adds checksums and the krew manifest to DIR, which has all platforms' archives;
                          URL is their download location, and KEY is a gpg key that signs them
   launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher
@@ -39,7 +40,7 @@ usage: cargo xtask TASK
   agent check            checks formatting, lints and the committed jar, and runs the tests
   codegen [--check]      generates the reference pages for rules and values; --check lists stale files
   e2e [SCENARIO…]        runs rendered clusters with real servers and a real control plane (Linux, root)
-      [--all] [--real] [--shard I/N] [--seed N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
+      [--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
   judges [pin]           builds the reference tools that the tests run, into the user's cache directory;
                          pin writes go.mod and go.sum of the control plane
   fuzz [TARGET]          fuzzes a target for ten minutes, or lists the targets
