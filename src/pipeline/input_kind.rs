@@ -87,6 +87,27 @@ pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<
 /// Returns true if a file contains a Kubernetes object.
 /// A `RocketMQCluster` counts as one, although [`classify_inputs`] later reads it as values.
 fn contains_manifests(sources: &Sources, file: SourceId) -> bool {
-    let documents = documents::split(file, sources.text(file)).unwrap_or_default();
-    documents.iter().any(|document| document.read().is_ok_and(|node| is_manifest(&node)))
+    let text = sources.text(file);
+    let documents = documents::split(file, text).unwrap_or_default();
+    documents.iter().any(|document| match document.read() {
+        Ok(node) => is_manifest(&node),
+        // Loading a smaller file as values reports the same error. For a larger one, it would report only the size.
+        Err(_) => text.len() > values::MAX_INPUT_BYTES && !documents::is_without_objects(document.content().as_bytes()),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_large_manifest_with_a_syntax_error_is_not_taken_for_values() {
+        let padding = "#".repeat(values::MAX_INPUT_BYTES);
+        let mut sources = Sources::new();
+        let text = format!("apiVersion: v1\nkind: ConfigMap\ndata: ]\n{padding}\n");
+        let file = Input::File(sources.add("large.yaml", text));
+        let report = crate::pipeline::assess(&sources, &file, &file, &RequestedRelease::default());
+        assert!(report.value.is_none());
+        assert_eq!(report.diagnostics.iter().next().map(|error| error.code), Some(code::INVALID_YAML));
+    }
 }
