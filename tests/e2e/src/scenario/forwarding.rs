@@ -27,7 +27,7 @@ use crate::tools::Tool;
 pub const ONCE: Scenario = Scenario {
     name: "forwarding",
     description: "the master's Pod is deleted: routes keep a master, and default Java and Go clients keep sending",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers],
     run: |harness, measured| delete_master(harness, "5.5.0", measured),
 };
@@ -43,7 +43,6 @@ pub const VERSION_5_5_1: Scenario = Scenario {
 pub const ROLLOUTS: Scenario = Scenario {
     name: "forwarding-rollouts",
     description: "five rolling restarts and five drains fail no send of a default Java or Go client",
-    tier: RunTier::All,
     run: roll_plain_cluster,
     ..ONCE
 };
