@@ -206,22 +206,32 @@ fn check_faulty_consumers(status: &StatusPipeline, drivers: [&Driver; 2]) -> Res
     Ok(run)
 }
 
-/// Disconnects a replica's node, checks that the first report names the replica, and waits for the recovery.
+/// Disconnects a replica's node, checks that the replica is reported, and waits for the recovery.
 fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Result<StatusRun> {
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node && pod.node != status.pod.node);
     let replica = replica.context("every replica shares a node with the master or the toolbox")?;
     release.testbed.disconnect_node(&replica.node)?;
-    let run_result = status.run();
+    let run_result = await_replica_finding(status, &replica.name);
     // Reconnect the node even if the run has failed.
     release.testbed.reconnect_node(&replica.node)?;
     let run = run_result?;
-    let is_reported = run.has_finding("RMQ803", "warning", &format!("replica `{}`", replica.name));
-    run.check(&format!("exit code 1 and RMQ803 for {}", replica.name), run.exit_code == EXIT_PROBLEM && is_reported)?;
+    run.check("exit code 1", run.exit_code == EXIT_PROBLEM)?;
     let in_sync = BROKERS_PER_GROUP - 1;
     run.check_table(&master, in_sync)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     Ok(run)
+}
+
+/// Waits for RMQ803. If the node also runs the leader controller, the first report can only say `unknown`.
+fn await_replica_finding(status: &StatusPipeline, replica: &str) -> Result<StatusRun> {
+    let is_reported = |run: &StatusRun| run.has_finding("RMQ803", "warning", &format!("replica `{replica}`"));
+    let first = status.run()?;
+    if is_reported(&first) {
+        return Ok(first);
+    }
+    first.check("RMQ803, or that replication is unknown", first.is_replication_unknown())?;
+    status.run_until(&format!("RMQ803 for {replica}"), is_reported)
 }
 
 /// Kills a majority of the controllers. Checks that the lost quorum is reported (RMQ804), but no missing master

@@ -130,6 +130,10 @@ impl<'a> StatusPipeline<'a> {
 }
 
 impl StatusRun {
+    pub fn is_replication_unknown(&self) -> bool {
+        self.text.lines().any(|line| line.starts_with("Is every message replicated?") && line.ends_with("unknown"))
+    }
+
     /// Returns the code of each finding.
     pub fn codes(&self) -> Vec<&str> {
         self.report.findings.iter().map(|finding| finding.code.as_str()).collect()
