@@ -13,7 +13,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
 use super::accounts::{self, ADMIN_CREDENTIALS, TOPIC};
-use super::controllers::group_state;
+use super::controllers::{group_state, leader_controller};
 use super::hardened::stream;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
@@ -211,8 +211,9 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node && pod.node != status.pod.node);
     let replica = replica.context("every replica shares a node with the master or the toolbox")?;
+    let (_, leader) = leader_controller(release)?;
     release.testbed.disconnect_node(&replica.node)?;
-    let run_result = await_replica_finding(status, &replica.name);
+    let run_result = await_replica_finding(status, &replica.name, leader.node == replica.node);
     // Reconnect the node even if the run has failed.
     release.testbed.reconnect_node(&replica.node)?;
     let run = run_result?;
@@ -224,13 +225,14 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
 }
 
 /// Waits for RMQ803. If the node also runs the leader controller, the first report can only say `unknown`.
-fn await_replica_finding(status: &StatusPipeline, replica: &str) -> Result<StatusRun> {
+fn await_replica_finding(status: &StatusPipeline, replica: &str, is_leader_cut_off: bool) -> Result<StatusRun> {
     let is_reported = |run: &StatusRun| run.has_finding("RMQ803", "warning", &format!("replica `{replica}`"));
     let first = status.run()?;
     if is_reported(&first) {
         return Ok(first);
     }
-    first.check("RMQ803, or that replication is unknown", first.is_replication_unknown())?;
+    first.check("RMQ803 at once, because the leader controller is reachable", is_leader_cut_off)?;
+    first.check("RMQ803, or that replication is unknown", first.report.answers.replication == "unknown")?;
     status.run_until(&format!("RMQ803 for {replica}"), is_reported)
 }
 

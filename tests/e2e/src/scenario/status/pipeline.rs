@@ -47,8 +47,15 @@ pub struct StatusRun {
 #[serde(rename_all = "camelCase")]
 pub struct StatusReport {
     pub summary: String,
+    pub answers: Answers,
     pub broker_groups: Vec<BrokerGroupRow>,
     pub findings: Vec<Finding>,
+}
+
+/// The states of the questions that the report answers.
+#[derive(Debug, Deserialize)]
+pub struct Answers {
+    pub replication: String,
 }
 
 /// A row of the broker group table. `None` is an unknown value.
@@ -130,10 +137,6 @@ impl<'a> StatusPipeline<'a> {
 }
 
 impl StatusRun {
-    pub fn is_replication_unknown(&self) -> bool {
-        self.text.lines().any(|line| line.starts_with("Is every message replicated?") && line.ends_with("unknown"))
-    }
-
     /// Returns the code of each finding.
     pub fn codes(&self) -> Vec<&str> {
         self.report.findings.iter().map(|finding| finding.code.as_str()).collect()
