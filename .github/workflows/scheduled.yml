@@ -33,7 +33,6 @@ jobs:
         - e2e gaps-beside-stock acl-throughput forwarding-idle status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
-        - prove helm-plugins helm-chart
         - prove page page-applied page-firefox
         - prove parity-dist page-dist helm-plugins-dist releases
     runs-on: ubuntu-24.04

@@ -187,8 +187,9 @@ mod tests {
         selected_step_names(&[], &scheduled).unwrap();
         let mut missing = selected_step_names(&[Suite::ProveAll], &[]).unwrap();
         missing.retain(|step| !scheduled.contains(step));
-        // The workflow runs the scenarios in shards.
-        assert_eq!(missing, ["e2e-all"]);
+        // The workflow runs `helm-plugins-dist` and `helm-chart-all`, which contain the first two, and runs the
+        // scenarios in shards.
+        assert_eq!(missing, ["helm-plugins", "helm-chart", "e2e-all"]);
     }
 
     #[test]
