@@ -2,7 +2,7 @@
 #
 # src/render/monitoring/variables.rs defines each ${variable}. An alert is omitted if it uses an undefined one.
 # `critical` means that producing or consuming fails now, or would fail after one more fault.
-# `and on () group(up…)` silences an alert if nothing is scraped at all.
+# An alert that infers a fault from missing samples waits for `enoughScrapes`. Until then, the answer is unknown.
 
 - name: RocketMQNotScraped
   severity: critical
@@ -18,7 +18,7 @@
     for: 1m
     query: |-
       absent(rate(${masterCounter}{${job}, node_id="${group}"}[${window}]) > 0)
-      and on () group(up{${job}})
+      and on () ${enoughScrapes}
     summary: "Broker group ${group} has no master: producers cannot send to it."
     summaryZh: Broker 组 ${group} 没有主 Broker：生产者无法向它发送消息。
     command: ${diagnosisCommand}
@@ -29,7 +29,7 @@
     for: 2m
     query: |-
       (count(up{${job}, container="broker", pod=~"${statefulSet}-[0-9]+", ready="true"} == 1) or vector(0)) < ${minReplicas}
-      and on () group(up{${job}})
+      and on () ${enoughScrapes}
     summary: "Broker group ${group} has at most one in-sync replica: messages are lost if that replica fails."
     summaryZh: Broker 组 ${group} 最多只剩一个同步副本：该副本再故障就会丢失消息。
     command: ${diagnosisCommand}
@@ -39,7 +39,7 @@
     for: 10m
     query: |-
       (count(up{${job}, container="broker", pod=~"${statefulSet}-[0-9]+", ready="true"} == 1) or vector(0)) < ${allReplicas}
-      and on () group(up{${job}})
+      and on () ${enoughScrapes}
     summary: Only {{ $value }} of ${allReplicas} replicas in broker group ${group} are in sync.
     summaryZh: Broker 组 ${group} 的 ${allReplicas} 个副本中只有 {{ $value }} 个处于同步状态。
     command: ${diagnosisCommand}
@@ -141,7 +141,7 @@
   for: 5m
   query: |-
     (count(up{${job}, container="proxy", ready="true"} == 1) or vector(0)) < ${proxies}
-    and on () group(up{${job}})
+    and on () ${enoughScrapes}
   summary: Only {{ $value }} of ${proxies} proxies are ready; the others are down or cannot find a broker.
   summaryZh: ${proxies} 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。
   command: ${podsCommand}
@@ -151,7 +151,7 @@
   for: 10m
   query: |-
     (count(up{${job}, container="${controllerContainer}"} == 1) or vector(0)) < ${controllers}
-    and on () group(up{${job}})
+    and on () ${enoughScrapes}
   summary: "Only {{ $value }} of ${controllers} controllers are up: without a quorum, no new master can be elected."
   summaryZh: ${controllers} 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。
   command: ${diagnosisCommand}

@@ -73,6 +73,10 @@ impl Variables {
         let window = format!("{}s", interval.saturating_mul(4));
         self.set("job", &job);
         self.set("window", &window);
+        // After four scrapes of any target, every target has the two samples of a rate, even if one scrape failed.
+        // The sum joins the series before and after a change of the label `ready`.
+        let scrapes = format!("count_over_time(up{{{job}}}[{}s])", interval.saturating_mul(5));
+        self.set("enoughScrapes", &format!("group(sum by (pod, container) ({scrapes}) >= 4)"));
         self.set("masterCounter", &MASTER_COUNTER);
         self.set("masters", &format!("rate({MASTER_COUNTER}{{{job}}}[{window}]) > 0"));
         self.set("oldest", &format!("rocketmq_storage_message_reserve_time_milliseconds{{{job}}}"));

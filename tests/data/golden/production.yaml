@@ -2111,7 +2111,7 @@ spec:
     - alert: RocketMQNoMaster
       expr: |-
         absent(rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq", node_id="rocketmq-broker"}[120s]) > 0)
-        and on () group(up{job="default/rocketmq"})
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
       for: 1m
       labels:
         severity: critical
@@ -2126,7 +2126,7 @@ spec:
     - alert: RocketMQCopyMissing
       expr: |-
         (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 2
-        and on () group(up{job="default/rocketmq"})
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
       for: 2m
       labels:
         severity: critical
@@ -2141,7 +2141,7 @@ spec:
     - alert: RocketMQCopyMissing
       expr: |-
         (count(up{job="default/rocketmq", container="broker", pod=~"rocketmq-broker-[0-9]+", ready="true"} == 1) or vector(0)) < 3
-        and on () group(up{job="default/rocketmq"})
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
       for: 10m
       labels:
         severity: warning
@@ -2270,7 +2270,7 @@ spec:
     - alert: RocketMQProxyFailing
       expr: |-
         (count(up{job="default/rocketmq", container="proxy", ready="true"} == 1) or vector(0)) < 2
-        and on () group(up{job="default/rocketmq"})
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
       for: 5m
       labels:
         severity: critical
@@ -2284,7 +2284,7 @@ spec:
     - alert: RocketMQControllerMissing
       expr: |-
         (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3
-        and on () group(up{job="default/rocketmq"})
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
       for: 10m
       labels:
         severity: warning

@@ -16,6 +16,7 @@ use ureq::Agent;
 
 use crate::process::{self, Daemon, wait_for};
 use crate::release::Release;
+use crate::testbed::Testbed;
 use server::Server;
 
 const LISTEN_ADDRESS: &str = "127.0.0.1:9090";
@@ -43,8 +44,7 @@ impl Prometheus {
     /// Starts Prometheus for one release. The rules are as rendered, except for shorter `for` durations.
     pub fn start(release: &Release) -> Result<Self> {
         let testbed = &release.testbed;
-        let bin_dir =
-            testbed.tools.prometheus.as_ref().context("the scenario does not say that it needs Prometheus")?;
+        let bin_dir = program_dir(testbed)?;
         let dir = testbed.scratch.dir("prometheus")?;
         let rules = extract_rule_file(&release.objects)?;
         validate_rules(bin_dir, &dir, &rules)?;
@@ -114,6 +114,22 @@ fn response_data(mut response: ureq::http::Response<ureq::Body>) -> Result<Value
 pub fn extract_rule_file(objects: &[Value]) -> Result<Value> {
     let rules = objects.iter().find(|object| object["kind"] == "PrometheusRule");
     Ok(rules.context("no PrometheusRule was rendered")?["spec"].clone())
+}
+
+/// Returns the directory of `prometheus` and `promtool`.
+fn program_dir(testbed: &Testbed) -> Result<&Path> {
+    testbed.tools.prometheus.as_deref().context("the scenario does not say that it needs Prometheus")
+}
+
+/// Runs the test groups of `promtool test rules` against unchanged rules.
+pub fn test_rules(testbed: &Testbed, rules: &Value, tests: &[Value]) -> Result<()> {
+    let dir = testbed.scratch.dir("promtool")?;
+    std::fs::write(dir.join("rules.json"), rules.to_string())?;
+    let suite = json!({"rule_files": ["rules.json"], "evaluation_interval": "5s", "tests": tests});
+    std::fs::write(dir.join("tests.json"), suite.to_string())?;
+    let mut command = Command::new(program_dir(testbed)?.join("promtool"));
+    command.current_dir(&dir).args(["test", "rules", "tests.json"]);
+    process::capture_stdout(&mut command).map(drop)
 }
 
 /// Validates the rules with `promtool`.

@@ -59,6 +59,7 @@ pub fn scrape_configs(objects: &[Value], discovery_address: SocketAddr) -> Resul
                 "job_name": format!("podMonitor/{namespace}/{name}/{index}"),
                 "http_sd_configs": [{"url": format!("http://{discovery_address}/pods/{namespace}"), "refresh_interval": "1s"}],
                 "scrape_interval": endpoint.interval,
+                "scrape_timeout": endpoint.interval,
                 "relabel_configs": relabelings,
                 "metric_relabel_configs": endpoint.metric_relabelings.iter().map(to_relabel_config).collect::<Vec<_>>(),
             }));

@@ -13,7 +13,7 @@ use super::super::faults::await_master;
 use super::super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::super::proxies;
 use super::super::traffic::{ClientKind, Traffic, create_topic};
-use super::MONITORED_VALUES_ARGS;
+use super::{MONITORED_VALUES_ARGS, warm_up};
 use crate::kubelet::volumes::node_disk_path;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -24,6 +24,9 @@ use crate::report::measured::Measurements;
 use crate::sandbox::mount_tmpfs;
 use crate::testbed::BROKERS_PER_GROUP;
 
+/// A scrape takes a broker about 0.3 s of CPU time. With three brokers on two cores, shorter intervals time out.
+const SCRAPE_INTERVAL: &str = "metrics.podMonitor.interval=6s";
+
 /// The tmpfs options of each broker's disk.
 const DISK_TMPFS_OPTIONS: &str = "size=512m";
 
@@ -32,9 +35,9 @@ const DISK_FULL_RATIO: f64 = 0.87;
 
 /// The timeout for creating the test topic.
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// How long a healthy cluster is watched for false alerts. This exceeds the longest `for` duration plus one scrape.
-/// That duration is ten minutes, which the test shortens to one.
-const NO_ALERT_PERIOD: Duration = Duration::from_secs(66);
+/// How long a healthy cluster is watched for false alerts. This exceeds four scrapes plus the longest `for`
+/// duration. That duration is ten minutes, which the test shortens to one.
+const NO_ALERT_PERIOD: Duration = Duration::from_secs(95);
 /// The time to wait for the expected alerts to fire.
 const FIRING_TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -60,20 +63,22 @@ const ALL_DOWN_ALERTS: &[ExpectedAlert] = &[("RocketMQNotScraped", "critical")];
 /// Checks that a healthy cluster fires no alert. Then adds faults in four stages, and awaits the alerts of each stage.
 pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
+    let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", SCRAPE_INTERVAL]].concat();
+    let mut release = Release::prepare(&harness.testbed, "alerts", &arguments, |_| Ok(()))?;
+    warm_up::check(&release)?;
     let disks = broker_volume_dirs(&release, BROKERS_PER_GROUP)?;
     disks.iter().try_for_each(|(_, dir)| mount_tmpfs(dir, DISK_TMPFS_OPTIONS))?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_cluster_ready(&release, measured)?;
     proxies::await_ready(&release)?;
-    let prometheus = Assertion::Alerts.label_error(Prometheus::start(&release))?;
-    let mut watcher = AlertWatcher { prometheus, allowed: Vec::new() };
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let driver = traffic.driver();
     let topic = create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     driver.start_producing(&topic, Duration::from_millis(20), None)?;
     driver.start_consuming(&topic, "leaving")?;
+    let prometheus = Assertion::Alerts.label_error(Prometheus::start(&release))?;
+    let mut watcher = AlertWatcher { prometheus, allowed: Vec::new() };
     watcher.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
 
     log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");

@@ -1,6 +1,7 @@
 //! Monitoring with a real Prometheus: every queried series exists, and each alert fires only for its own fault.
 
 pub mod faults;
+mod warm_up;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
