@@ -39,6 +39,7 @@ struct Topic {
     consumption_order: Vec<u64>,
     last_acknowledged_ms: Option<u64>,
     longest_pause_ms: u64,
+    longest_pause_start_ms: u64,
     errors: BTreeMap<String, u64>,
 }
 
@@ -90,6 +91,8 @@ pub struct TopicStats {
     pub disordered: usize,
     /// The longest interval between two acknowledgements, in milliseconds.
     pub longest_ms: u64,
+    /// When that interval began, in Unix milliseconds. It shows which fault caused the pause.
+    pub longest_start_ms: u64,
     /// The longest time from the start of a send, or the end of its delay, to the delivery, in milliseconds.
     pub delay_ms: u64,
     /// The number of failed sends, by error.
@@ -128,7 +131,9 @@ impl History {
             "acknowledged" => {
                 (message.acknowledged_ms, message.due_ms) = (Some(time), detail.parse()?);
                 let pause = time.saturating_sub(topic.last_acknowledged_ms.replace(time).unwrap_or(time));
-                topic.longest_pause_ms = topic.longest_pause_ms.max(pause);
+                if pause > topic.longest_pause_ms {
+                    (topic.longest_pause_ms, topic.longest_pause_start_ms) = (pause, time - pause);
+                }
             }
             "consumed" => {
                 if message.consumed == 0 {
@@ -196,6 +201,7 @@ impl Topic {
         let mut stats = TopicStats {
             disordered: if is_ordered { self.count_disordered() } else { 0 },
             longest_ms: self.longest_pause_ms,
+            longest_start_ms: self.longest_pause_start_ms,
             errors: self.errors.clone(),
             ..TopicStats::default()
         };
@@ -283,7 +289,8 @@ impl fmt::Display for TopicStats {
                 write!(out, ", {count} {label}")?;
             }
         }
-        write!(out, ", {} ms without a send, consumer delay {} ms", self.longest_ms, self.delay_ms)?;
+        write!(out, ", {} ms without a send from {}", self.longest_ms, clock_time(self.longest_start_ms))?;
+        write!(out, ", consumer delay {} ms", self.delay_ms)?;
         match self.errors.iter().max_by_key(|(_, count)| **count) {
             Some((text, count)) => write!(out, ", {} failed sends ({count} x {text})", self.failed_sends()),
             None => Ok(()),

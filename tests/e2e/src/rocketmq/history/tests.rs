@@ -59,3 +59,13 @@ fn a_topic_must_exercise_its_kind() {
     }
     assert_eq!(verdict("normal", "started 0, failed 1"), Some(Assertion::Coverage));
 }
+
+#[test]
+fn the_report_says_when_the_longest_pause_began() {
+    let mut history = History::default();
+    for (number, second) in [60, 62, 92, 95].into_iter().enumerate() {
+        history.record(&format!("{}\tacknowledged\tnormal\t{number}\t0", second * 1000)).unwrap();
+    }
+    let report = history.stats()["normal"].to_string();
+    assert!(report.contains("30000 ms without a send from 00:01:02,"), "{report}");
+}
