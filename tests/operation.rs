@@ -129,6 +129,35 @@ fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
 }
 
 #[test]
+fn with_proxies_a_broker_keeps_an_open_transaction_for_an_hour() {
+    for (values, expected) in [
+        ("{}", &[][..]),
+        ("proxy: {enabled: true}", &["120"]),
+        ("{proxy: {enabled: true}, mode: standalone, agent: {enabled: false}}", &["120"]),
+        ("{proxy: {enabled: true}, broker: {config: {transactionCheckInterval: 6000}}}", &["600"]),
+        ("{proxy: {enabled: true}, broker: {config: {transactionCheckInterval: 3600000}}}", &["15"]),
+        ("{proxy: {enabled: true}, broker: {config: {transactionCheckMax: 3}}}", &["3"]),
+    ] {
+        assert_eq!(rendered_setting(values, "transactionCheckMax"), expected, "{values}");
+    }
+}
+
+#[test]
+fn the_acl_sync_is_scraped_and_has_an_alert() {
+    for (sync, expected) in [("create", false), ("update", true)] {
+        let acl = format!("{{enabled: true, adminSecret: admin, sync: {sync}, users: [{{name: a, secret: a}}]}}");
+        let values = format!("{{acl: {acl}, metrics: {{podMonitor: {{enabled: true}}, alerts: {{enabled: true}}}}}}");
+        let rules = render_objects(&values, "PrometheusRule")[0].to_string();
+        assert_eq!(rules.contains("RocketMQAclSyncUnready"), expected, "{values}");
+
+        let deployments = render_objects(&values, "Deployment");
+        let mut containers = deployments.iter().map(|object| &object["spec"]["template"]["spec"]["containers"][0]);
+        let is_scraped = containers.any(|each| each["name"] == "acl-sync" && each["ports"][0]["name"] == "metrics");
+        assert_eq!(is_scraped, expected, "{values}");
+    }
+}
+
+#[test]
 fn timer_retry_is_enabled_in_versions_that_support_it() {
     for (version, config, expected) in [
         ("5.5.0", "", &["true"][..]),

@@ -29,7 +29,8 @@ jobs:
         - e2e --all --shard 10/10
         - e2e --all --real
         - e2e chaos-soak
-        - e2e agent-cost
+        - e2e endurance
+        - e2e agent-cost recovery-cost
         - e2e gaps-beside-stock acl-throughput forwarding-idle status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git

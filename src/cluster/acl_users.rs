@@ -11,6 +11,12 @@ pub(crate) const SYNC_FILE: &str = "users";
 /// The label `app.kubernetes.io/component` of the sync's objects.
 pub(crate) const SYNC_COMPONENT: &str = "acl-sync";
 
+/// The variable with the port on which the sync answers Prometheus.
+pub(crate) const METRICS_PORT_VARIABLE: &str = "METRICS_PORT";
+
+/// The JVM option that names the first broker group, from which a new group copies its ACL users.
+pub(crate) const USER_SOURCE_OPTION: &str = "-Drmq.acl.firstGroup";
+
 /// How long a proxy caches an idle user while the sync runs.
 pub(crate) const PROXY_CACHE_SECONDS: u32 = 60;
 

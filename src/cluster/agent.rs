@@ -46,7 +46,7 @@ impl Cluster {
         let joins_other_cluster = !self.name_servers.joined.is_empty();
         match role {
             _ if !self.has_agent() => false,
-            Role::Broker => self.has_broker_agent() || joins_other_cluster,
+            Role::Broker => self.loads_agent_in_brokers() || joins_other_cluster,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some() || self.acl_sync().is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
@@ -54,7 +54,12 @@ impl Cluster {
         }
     }
 
-    /// Returns true if brokers load the `rmq` Java agent (`-javaagent`). RocketMQ 4 reports no replication status to it.
+    /// Returns true if brokers have the option `-javaagent`. With the ACL sync, they need its classes in every mode.
+    pub(crate) fn loads_agent_in_brokers(&self) -> bool {
+        self.has_broker_agent() || self.has_agent() && self.acl_sync().is_some()
+    }
+
+    /// Returns true if the agent reports the brokers' health and stops them. RocketMQ 4 reports no replication status to it.
     pub(crate) fn has_broker_agent(&self) -> bool {
         self.has_agent() && self.has_master_and_replicas() && self.version.is_v5()
     }

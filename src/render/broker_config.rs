@@ -106,6 +106,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
     settings.extend(timer_roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
+    settings.extend(transaction_checks(cluster).map(|checks| ("transactionCheckMax".to_owned(), checks.to_string())));
 
     settings.extend(BuiltinMetrics::for_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
@@ -134,6 +135,19 @@ fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
     }
     timer.safe_roll_window_slots()
 }
+
+/// Returns how often a broker checks an open transaction before it discards it, if the cluster has proxies.
+///
+/// The broker counts a check even if no producer receives it. After each proxy restart, a Go producer receives none for
+/// up to 5 minutes, and a Python producer for up to 10. RocketMQ's default of 15 checks lasts only 7.5 minutes.
+fn transaction_checks(cluster: &Cluster) -> Option<u64> {
+    cluster.proxies.as_ref()?;
+    let interval_millis: u64 = cluster.broker_setting("transactionCheckInterval")?.trim().parse().ok()?;
+    Some(OPEN_TRANSACTION_MILLIS.checked_div(interval_millis)?.max(STOCK_TRANSACTION_CHECKS))
+}
+
+const OPEN_TRANSACTION_MILLIS: u64 = 3_600_000;
+const STOCK_TRANSACTION_CHECKS: u64 = 15;
 
 /// Makes a broker retry writing a due timer (delayed) message until it succeeds.
 ///

@@ -146,6 +146,28 @@
   summaryZh: ${proxies} 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。
   command: ${podsCommand}
 
+# The label is absent if the agent could not set it.
+- name: RocketMQProxyAgentIncomplete
+  severity: warning
+  for: 10m
+  query: |-
+    max by (pod) (up{${job}, container="proxy", ready="true"} == 1)
+    unless on (pod) rocketmq_proxy_up{${job}, ${proxyAgentLabel}="true"}
+  summary: "Proxy {{ $labels.pod }} does not report a complete agent: gRPC consumers can stall, and transactions can be discarded."
+  summaryZh: Proxy {{ $labels.pod }} 未报告完整的 Agent：gRPC 消费者可能停止消费，事务可能被丢弃。
+  command: kubectl -n ${namespace} logs {{ $labels.pod }}
+
+# The sync is ready while every broker has the users in the values.
+- name: RocketMQAclSyncUnready
+  severity: warning
+  for: 10m
+  query: |-
+    absent(up{${job}, container="${syncContainer}", ready="true"} == 1)
+    and on () ${enoughScrapes}
+  summary: "The ACL sync is not ready: new users can be rejected, and removed users can keep their access."
+  summaryZh: ACL 同步未就绪：新增的用户可能被拒绝，已移除的用户可能仍有权限。
+  command: kubectl -n ${namespace} logs --tail=50 deploy/${syncDeployment}
+
 - name: RocketMQControllerMissing
   severity: warning
   for: 10m

@@ -18,4 +18,5 @@ macro_rules! released {
 mod v05cfc9a3;
 mod v23f0c703;
 mod v38ad1d4a;
+mod vab1fae3b;
 mod vb9631158;

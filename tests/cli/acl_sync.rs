@@ -161,3 +161,18 @@ fn the_onboarding_guide_generates_its_clients() {
         assert!(text.contains("payments") && text.contains("billing-readers"), "{text}");
     }
 }
+
+#[test]
+fn brokers_of_every_mode_copy_users_only_with_the_sync() {
+    for mode in ["controller", "replicated", "standalone"] {
+        let [without, with] =
+            ["create", "prune"].map(|sync| format!("{}mode: {mode}\n", values(sync, &shop("{topic: a}"))));
+        for (text, expected) in [(&without, false), (&with, true)] {
+            let manifests = rmq(["render", "-f", "-", "--only", "broker"]).stdin(text).run().success();
+            assert_eq!(manifests.contains("-Drmq.acl.firstGroup=rocketmq-broker"), expected, "{text}");
+            assert!(!expected || manifests.contains("-javaagent:"), "{text}");
+        }
+        let output = gate(&without, &with);
+        assert!(!output.stdout.contains("Not assessed"), "{mode}: {}", output.transcript());
+    }
+}

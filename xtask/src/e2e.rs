@@ -15,7 +15,7 @@ use crate::process::{self, cargo};
 use crate::support::build::{self, Profile};
 use crate::tools::clients::{Program, build_client};
 use crate::tools::go::{self, BuildMode};
-use crate::tools::{crds, kubernetes, nodes, prometheus, rocketmq};
+use crate::tools::{crds, kubernetes, mixtures, nodes, prometheus, rocketmq};
 
 /// The prerequisites of the e2e runner.
 pub const PREREQUISITES: &[Prerequisite] = &[
@@ -110,6 +110,11 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         server_jars.insert(version, rocketmq::fetch_server_jars(version)?);
         test_clients.insert(version, rocketmq::compile_e2e_client(version)?);
     }
+
+    let mut mixed_clients = BTreeMap::new();
+    for client in optional_tools.lines().filter_map(|line| line.strip_prefix("mixture ")) {
+        mixed_clients.insert(client, mixtures::build(client)?);
+    }
     Ok(json!({
         "project": process::project_root(),
         "kubernetes": if uses_real_nodes { nodes::link_control_plane()? } else { kubernetes::build()? },
@@ -120,7 +125,7 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
         "java8Home": if is_needed("java-8") { Some(nodes::fetch_jdk_8()?) } else { None },
-        "grpcMixture": if is_needed("grpc-mixture") { Some(rocketmq::build_grpc_mixture()?) } else { None },
+        "mixtures": mixed_clients,
         "rocketmq": server_jars,
         "driver": test_clients,
         "clients": if is_needed("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },

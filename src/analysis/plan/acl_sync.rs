@@ -8,15 +8,22 @@ use super::collector::EffectCollector;
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{ABSENT, Lookup, to_u32};
+use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, reported_elsewhere_if, unknown};
 use super::{Effect, Severity};
-use crate::cluster::acl_users::{DeclaredUsers, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::acl_users::{DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
 use crate::cluster::{Role, naming};
 use crate::diagnostic::msg;
 
 /// Returns true for the ConfigMap and the Deployment of the ACL sync.
 pub(super) fn is_sync_object(object: &ObjectVersion<'_>) -> bool {
     object.component_label() == Some(SYNC_COMPONENT) && matches!(object.kind(), "ConfigMap" | "Deployment")
+}
+
+/// Returns true if the manifests contain an ACL sync.
+pub(super) fn is_declared(side: &Side<'_>) -> bool {
+    let mut candidates = side.objects.iter().filter(|object| object.identity.name.ends_with(SYNC_COMPONENT));
+    candidates.any(|object| side.component_label(&object.value()) == Some(SYNC_COMPONENT))
 }
 
 /// Assesses an object of the sync that only the old manifests have.
@@ -39,7 +46,14 @@ pub(super) fn record_changes(pair: &ObjectPair<'_>, changes: &[Change<'_>], coll
             ["metadata", ..] | ["spec", "template", "metadata", ..] => restart_verdict(true),
             ["spec", "template", "spec", path @ ..] => restart_verdict(match path {
                 ["containers", _, "env", "BROKERS", ..] => lists_brokers,
+                // The sync continues if it cannot open its metrics port.
+                ["containers", _, "env", METRICS_PORT_VARIABLE, ..] => true,
+                ["containers", _, "ports", ..] => !pair.new.value.pod_spec().to_string().contains("\"hostPort\""),
                 ["volumes", "passwords", ..] => mounts_passwords,
+                // In a mode without replicas, the brokers of earlier builds did not mount the agent.
+                ["volumes", naming::AGENT_VOLUME, "configMap", "name"] if !mounts_agent(&old_brokers) => {
+                    is_as_in_brokers(&new_brokers, path, change.new)
+                }
                 // The sync connects to the brokers' Service names.
                 ["hostAliases", ..] => !pair.new.value.pod_spec().at("hostAliases").to_string().contains(".svc"),
                 _ => {
@@ -93,6 +107,10 @@ fn is_as_in_brokers(brokers: &[Value], path: &[&str], value: &Value) -> bool {
         };
     }
     found == value
+}
+
+fn mounts_agent(brokers: &[Value]) -> bool {
+    brokers.iter().any(|broker| !item_named(broker.pod_spec().items("volumes"), naming::AGENT_VOLUME).is_null())
 }
 
 fn item_named<'a>(items: &'a [Value], name: &str) -> &'a Value {

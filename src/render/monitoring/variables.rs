@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
+use crate::cluster::acl_users::SYNC_COMPONENT;
 use crate::cluster::retention::Retention;
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::k8s::digest;
@@ -14,6 +15,8 @@ use crate::values::schema::format;
 const MASTER_COUNTER: &str = "rocketmq_pop_buffer_scan_time_consume_milliseconds_count";
 /// The gauge that the agent's `GuardStatus` adds to a broker's metrics.
 const GUARD_GAUGE: &str = "rmq_replication_guard_complete";
+/// The label that the agent's `ProxyHealth` adds to `rocketmq_proxy_up`.
+const PROXY_AGENT_LABEL: &str = "rmq_agent_complete";
 /// The disk alert fires this many percentage points below the usage at which a broker rejects messages.
 const ALERT_MARGIN_PERCENT: u32 = 5;
 /// A disk counts as filling up from this many percentage points below the usage at which deletion starts.
@@ -102,6 +105,13 @@ impl Variables {
         }
         if let Some(proxies) = &cluster.proxies {
             self.set("proxies", &*proxies.replicas);
+            if cluster.has_agent() {
+                self.set("proxyAgentLabel", &PROXY_AGENT_LABEL);
+            }
+        }
+        if cluster.acl_sync().is_some() {
+            self.set("syncContainer", &SYNC_COMPONENT);
+            self.set("syncDeployment", &naming::acl_sync(&cluster.release.name));
         }
         if let Some(controllers) = &cluster.controllers {
             let role = if cluster.has_embedded_controllers() { Role::NameServer } else { Role::Controller };

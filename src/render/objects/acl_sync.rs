@@ -7,10 +7,11 @@ use super::network::{self, ConfigMapFile};
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::probe::exec_action;
 use super::{ObjectRenderer, agent, object, topics};
-use crate::cluster::acl_users::{DeclaredUsers, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::acl_users::{DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
 use crate::cluster::{Cluster, Memory, Process, Resources, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
+use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{mapping, sequence, subtree};
 use crate::values::{AclSync, LocatedResources};
 use crate::yaml;
@@ -65,11 +66,17 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
         let name = group.broker_name.as_str();
         brokers.extend(group.members.iter().map(|member| format!("{}:{}={name}", member.fqdn, member.port)));
     }
-    let env = agent::with_env(cluster, Env::default().set("BROKERS", &brokers.join(" ")));
+    let mut env = agent::with_env(cluster, Env::default().set("BROKERS", &brokers.join(" ")));
+
+    let metrics = BuiltinMetrics::new(cluster).port().filter(|_| cluster.monitoring.pod_monitor.enabled);
+    if let Some((_, port)) = &metrics {
+        env = env.set(METRICS_PORT_VARIABLE, &port.to_string());
+    }
     ContainerSettings {
         command: agent::command(cluster, ROLE),
         args: vec![SYNC_COMPONENT.to_owned()],
         env: topics::with_agent_heap(process, env),
+        ports: metrics.into_iter().collect(),
         ..ContainerSettings::default()
     }
 }

@@ -8,6 +8,7 @@ use super::metadata::Metadata;
 use super::network::ConfigMapFile;
 use super::pod::Env;
 use super::{ObjectRenderer, object, pod, tls};
+use crate::cluster::acl_users::USER_SOURCE_OPTION;
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::k8s::digest;
@@ -72,7 +73,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
 
 /// Returns the agent's mount if the main container runs the agent. Some broker Pods run it only in an init container.
 pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let is_needed = if role == Role::Broker { cluster.has_broker_agent() } else { cluster.mounts_agent(role) };
+    let is_needed = if role == Role::Broker { cluster.loads_agent_in_brokers() } else { cluster.mounts_agent(role) };
     is_needed.then(|| mount(cluster, role))
 }
 
@@ -83,11 +84,18 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     let arguments = match role {
         Role::Broker if runs_election => "broker,election",
         Role::Broker if cluster.has_broker_agent() => "broker",
+        Role::Broker if cluster.loads_agent_in_brokers() => "classes",
         Role::Proxy if cluster.has_agent() => "proxy",
         _ => return None,
     };
     let forward = if role == Role::Broker && cluster.forwards() { ",forward" } else { "" };
     Some(format!("-javaagent:{}/{}={arguments}{forward}", cluster.agent_dir(role), naming::AGENT_JAR))
+}
+
+/// Returns the JVM option that makes a broker without ACL users copy them from its own group, or else from the first.
+pub(super) fn user_source_option(cluster: &Cluster) -> Option<String> {
+    cluster.acl_sync()?;
+    Some(format!("{USER_SOURCE_OPTION}={}", cluster.groups.first()?.broker_name.as_str()))
 }
 
 /// Adds the variables that tell the agent how to connect and how to log.

@@ -196,8 +196,9 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
 
 /// Returns the settings of the broker container.
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
-    let (process, acl_option) = (&cluster.brokers.process, credentials::acl_file_option(cluster));
-    let args = java::arguments(cluster, process, acl_option, "org.apache.rocketmq.broker.BrokerStartup");
+    let acl_options = credentials::acl_file_option(cluster).into_iter().chain(agent::user_source_option(cluster));
+    let args =
+        java::arguments(cluster, &cluster.brokers.process, acl_options, "org.apache.rocketmq.broker.BrokerStartup");
     let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));
     let server = java::server_container(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
     ContainerSettings {

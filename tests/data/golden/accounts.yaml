@@ -660,7 +660,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # SHA-256: a6c03d5811fb734bb9a59b9323b9b893e65b715d168541633ebba843f9c23311
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -748,6 +748,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -797,6 +798,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -846,6 +848,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -981,7 +984,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "2a7ee4a7eac60a419ae46f82b35a2a2b"
+        rmq.dev/config-checksum: edfa340c6b42945c867008a8fed8bae7
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -272,7 +272,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # SHA-256: a6c03d5811fb734bb9a59b9323b9b893e65b715d168541633ebba843f9c23311
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -317,6 +317,7 @@ data:
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=1
@@ -430,7 +431,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "792c9b7289cdba7b39c0df470b4cc6da"
+        rmq.dev/config-checksum: "66501d83471e570e5738724d4c3d4381"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -604,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # SHA-256: a6c03d5811fb734bb9a59b9323b9b893e65b715d168541633ebba843f9c23311
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -663,6 +663,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -705,6 +706,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -747,6 +749,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -873,7 +876,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: cc16ed9704dfb8093c8f59e6b3abd4a5
+        rmq.dev/config-checksum: e3ecf865ccf2135db06dea5cb0d789a0
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1859,6 +1862,20 @@ spec:
         summary_zh: "2 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "rmq explain RocketMQProxyFailing"
+    - alert: RocketMQProxyAgentIncomplete
+      expr: |-
+        max by (pod) (up{job="default/rocketmq", container="proxy", ready="true"} == 1)
+        unless on (pod) rocketmq_proxy_up{job="default/rocketmq", rmq_agent_complete="true"}
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Proxy {{ $labels.pod }} does not report a complete agent: gRPC consumers can stall, and transactions can be discarded."
+        summary_zh: "Proxy {{ $labels.pod }} 未报告完整的 Agent：gRPC 消费者可能停止消费，事务可能被丢弃。"
+        command: "kubectl -n default logs {{ $labels.pod }}"
+        runbook: "rmq explain RocketMQProxyAgentIncomplete"
     - alert: RocketMQControllerMissing
       expr: |-
         (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3

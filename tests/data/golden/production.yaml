@@ -666,7 +666,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # SHA-256: a6c03d5811fb734bb9a59b9323b9b893e65b715d168541633ebba843f9c23311
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -754,6 +754,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-1.conf: |
@@ -802,6 +803,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-2.conf: |
@@ -850,6 +852,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rmq.broker.logback.xml: |
@@ -977,7 +980,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "97589a5651ccd674398ea1aa27ba82c0"
+        rmq.dev/config-checksum: c214705197ea36e3a5873b278cbae133
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1107,6 +1110,7 @@ spec:
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -2281,6 +2285,34 @@ spec:
         summary_zh: "2 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "rmq explain RocketMQProxyFailing"
+    - alert: RocketMQProxyAgentIncomplete
+      expr: |-
+        max by (pod) (up{job="default/rocketmq", container="proxy", ready="true"} == 1)
+        unless on (pod) rocketmq_proxy_up{job="default/rocketmq", rmq_agent_complete="true"}
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Proxy {{ $labels.pod }} does not report a complete agent: gRPC consumers can stall, and transactions can be discarded."
+        summary_zh: "Proxy {{ $labels.pod }} 未报告完整的 Agent：gRPC 消费者可能停止消费，事务可能被丢弃。"
+        command: "kubectl -n default logs {{ $labels.pod }}"
+        runbook: "rmq explain RocketMQProxyAgentIncomplete"
+    - alert: RocketMQAclSyncUnready
+      expr: |-
+        absent(up{job="default/rocketmq", container="acl-sync", ready="true"} == 1)
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
+      for: 10m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "The ACL sync is not ready: new users can be rejected, and removed users can keep their access."
+        summary_zh: "ACL 同步未就绪：新增的用户可能被拒绝，已移除的用户可能仍有权限。"
+        command: "kubectl -n default logs --tail=50 deploy/rocketmq-acl-sync"
+        runbook: "rmq explain RocketMQAclSyncUnready"
     - alert: RocketMQControllerMissing
       expr: |-
         (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3
@@ -2879,8 +2911,14 @@ spec:
           value: required
         - name: RMQ_TLS_CA
           value: /run/tls-ca/ca.crt
+        - name: METRICS_PORT
+          value: "5557"
         - name: RMQ_AGENT_HEAP
           value: 256m
+        ports:
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
         resources:
           requests:
             cpu: 50m

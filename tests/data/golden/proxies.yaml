@@ -604,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "5977262f4cf61a7ddfb4a67dd4141800a75f28b1d8a903458beadd6dc0a7d14e"
+  # SHA-256: a6c03d5811fb734bb9a59b9323b9b893e65b715d168541633ebba843f9c23311
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -663,6 +663,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -705,6 +706,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -747,6 +749,7 @@ data:
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=120
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
@@ -873,7 +876,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: cc16ed9704dfb8093c8f59e6b3abd4a5
+        rmq.dev/config-checksum: e3ecf865ccf2135db06dea5cb0d789a0
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -121,7 +121,7 @@ final class Mixture {
             throws Exception {
         Message message = Payload.message(history.topic, Long.toString(number));
         Callback callback = new Callback(history, number, System.currentTimeMillis());
-        switch (history.topic) {
+        switch (history.topic.substring(history.topic.lastIndexOf('-') + 1)) {
             case "async" -> producer.send(message, callback);
             case "batch" -> {
                 long second = history.nextNumber();

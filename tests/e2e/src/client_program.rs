@@ -1,19 +1,21 @@
-//! Runs the test clients that are programs of their own: those in tests/e2e/go, and the Java gRPC client.
-//! They use the same library versions as the samples of `rmq client`.
+//! Runs the test clients that are programs of their own, such as those in tests/e2e/go.
 
 use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 
 use crate::kubelet::client_container::{self, ClientConfig};
 use crate::network::Host;
-use crate::network::dns::resolv_conf;
+use crate::network::dns::{CLUSTER_DOMAIN, resolv_conf};
 use crate::process::{capture_stdout, tail};
 use crate::release::Release;
-use crate::tools::Tools;
+use crate::scenario::java_client::internal_name_servers;
+use crate::scenario::workload::{Client, Part};
+use crate::tools::{SampleClient, Tools};
 
 /// Each entry is (Go program, directory in templates/clients with its `go.mod`, source files in tests/e2e/go).
 const GO_PROGRAMS: [(&str, &str, &[&str]); 4] = [
@@ -50,6 +52,20 @@ pub fn build_go(tools: &Tools) -> Result<()> {
     Ok(())
 }
 
+/// The first variable switches a mixture to TLS. The others make Python and Node.js trust the CA.
+const CA_VARIABLES: [&str; 3] = ["RMQ_CA", "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH", "NODE_EXTRA_CA_CERTS"];
+
+/// How the clients of a mixed workload connect and send.
+pub struct Connection {
+    /// The Go remoting client accepts only IP addresses.
+    pub name_server_ips: String,
+    /// The ACL user name and password. An empty name disables authentication.
+    pub credentials: [&'static str; 2],
+    /// The CA certificates, if the gRPC clients use TLS.
+    pub ca_bundle: Option<String>,
+    pub send_interval: Duration,
+}
+
 /// A client that runs in its own Pod. Dropping it kills the process.
 pub struct ClientProgram {
     /// The file with the program's stdout.
@@ -64,28 +80,62 @@ impl ClientProgram {
     pub fn start_go(release: &Release, program: &str, topic: &str, arguments: &[String]) -> Result<Self> {
         let directory = build_directory(&release.testbed.tools);
         let command_line = [&[directory.join(program).display().to_string(), topic.to_owned()], arguments].concat();
-        Self::start(release, &format!("go-{program}"), &command_line, vec![directory])
+        Self::start(release, &format!("go-{program}"), &command_line, vec![directory], None)
     }
 
-    /// Starts tests/e2e/java/grpc.
-    pub fn start_java_grpc(release: &Release, topics: &str, arguments: &[String]) -> Result<Self> {
-        let program = release.testbed.tools.grpc_mixture.as_ref().context("the scenario needs `Tool::GrpcMixture`")?;
-        let command_line = [&program.command_line, &[topics.to_owned()][..], arguments].concat();
-        Self::start(release, "java-grpc-mixture", &command_line, program.folders.clone())
+    /// Starts a client of the mixed workload, other than the Java remoting clients.
+    pub fn start_mixture(release: &Release, part: Part, connection: &Connection) -> Result<Self> {
+        let tools = &release.testbed.tools;
+        let client = part.0;
+        let go_name = if client == Client::Go { "mixture" } else { "grpc-mixture" };
+        let mut program = if matches!(client, Client::Go | Client::GoGrpc) {
+            let command_line = vec![go_program(tools, go_name).display().to_string()];
+            SampleClient { command_line, folders: vec![build_directory(tools)] }
+        } else {
+            let program = tools.mixtures.get(client.name());
+            program.with_context(|| format!("the scenario does not list the client {}", client.name()))?.clone()
+        };
+
+        let server = match client {
+            Client::Go => connection.name_server_ips.clone(),
+            Client::Spring => internal_name_servers(release),
+            _ => format!("rocketmq-proxy.{}.svc.{CLUSTER_DOMAIN}:8081", release.namespace),
+        };
+        let [user, password] = connection.credentials.map(str::to_owned);
+        let interval = connection.send_interval.as_millis().to_string();
+        program.command_line.extend([part.topics().join(","), server, user, password, interval]);
+
+        let name = format!("{}-mixture", client.name());
+        Self::start(release, &name, &program.command_line, program.folders, connection.ca_bundle.as_deref())
     }
 
     /// Saves the program's stdout and stderr with the container logs.
-    fn start(release: &Release, name: &str, command_line: &[String], mounts: Vec<PathBuf>) -> Result<Self> {
+    fn start(
+        release: &Release,
+        name: &str,
+        command_line: &[String],
+        mut mounts: Vec<PathBuf>,
+        ca_bundle: Option<&str>,
+    ) -> Result<Self> {
         static STARTED: AtomicU32 = AtomicU32::new(0);
         let name = &format!("{name}-{}", STARTED.fetch_add(1, Ordering::Relaxed));
         let testbed = &release.testbed;
         let host = testbed.network.add_pod(name)?;
+        let mut variables = vec![("HOME".to_owned(), "/tmp".to_owned())];
+        if let Some(ca_bundle) = ca_bundle {
+            let directory = testbed.scratch.dir(&format!("clients/{name}-ca"))?;
+            let file = directory.join("ca.crt");
+            std::fs::write(&file, ca_bundle)?;
+            variables.extend(CA_VARIABLES.map(|variable| (variable.to_owned(), file.display().to_string())));
+            mounts.push(directory);
+        }
+
         let config = ClientConfig {
             netns_path: host.netns_path().into(),
             hosts: String::new(),
             resolv_conf: Some(resolv_conf(&release.namespace)),
             mounts,
-            variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
+            variables,
         };
         let mut command =
             client_container::program_command(&testbed.tools, &testbed.scratch, name, &config, command_line)?;

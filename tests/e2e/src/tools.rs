@@ -36,8 +36,9 @@ pub struct Tools {
     pub java_home: PathBuf,
     /// The JDK 8 directory, if a scenario needs it. All servers on simulated nodes then use it.
     pub java_8_home: Option<PathBuf>,
-    /// The compiled tests/e2e/java/grpc, if a scenario needs it.
-    pub grpc_mixture: Option<SampleClient>,
+    /// The clients of the mixed workload that the scenarios list as [`Tool::Mixture`], by name.
+    #[serde(default)]
+    pub mixtures: BTreeMap<String, SampleClient>,
     /// The server jars by RocketMQ version: the equivalent of the image's `lib` directory.
     pub rocketmq: BTreeMap<String, PathBuf>,
     /// The compiled classes of the Java test client, by RocketMQ version.
@@ -55,8 +56,8 @@ pub enum Tool {
     Clients,
     /// The Go test producers in tests/e2e/go.
     GoProducers,
-    /// The Java gRPC client in tests/e2e/java/grpc.
-    GrpcMixture,
+    /// A client of the mixed workload with its own libraries: `java-grpc`, `spring`, `python` or `node`.
+    Mixture(&'static str),
     /// Java 8 for the servers on simulated nodes, as in the official image.
     Java8,
     Prometheus,
@@ -73,7 +74,7 @@ impl fmt::Display for Tool {
             Self::Helm => out.write_str("helm"),
             Self::Clients => out.write_str("clients"),
             Self::GoProducers => out.write_str("go-producers"),
-            Self::GrpcMixture => out.write_str("grpc-mixture"),
+            Self::Mixture(client) => write!(out, "mixture {client}"),
             Self::Java8 => out.write_str("java-8"),
             Self::Prometheus => out.write_str("prometheus"),
             Self::Traefik => out.write_str("traefik"),

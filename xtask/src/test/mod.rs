@@ -2,6 +2,7 @@
 
 mod features;
 mod rust;
+mod scripts;
 mod steps;
 mod summary;
 mod workflows;

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 
-use super::{features, rust, workflows};
+use super::{features, rust, scripts, workflows};
 use crate::conformance::{
     clients, config_reader, helm_chart, helm_plugins, helm_values, import_acl, kubectl_plugin, kustomize, parity,
     patches,
@@ -68,7 +68,7 @@ pub const STEPS: &[Step] = &[
     // The WASI module compiles for minutes on one core, so the earlier steps use the other cores meanwhile.
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds)
         .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
-    step("cluster", Test, "a real cluster loses no message of any Java or Go client during five faults", e2e::PREREQUISITES, || e2e::run_scenarios(&["chaos"]))
+    step("cluster", Test, "a real cluster loses no message of any Java, Spring or Go client during five faults", e2e::PREREQUISITES, || e2e::run_scenarios(&["chaos"]))
         .with_prefetch(e2e::fetch_tools),
 
     step("features", Prove, "all packages share one build of the library", RUST, features::check),
@@ -76,6 +76,7 @@ pub const STEPS: &[Step] = &[
     step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::check_docs),
     step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_other_packages),
     step("workflows", Prove, "the GitHub workflows pass actionlint", &[Go], workflows::check),
+    step("scripts", Prove, "the Python and Node.js test clients pass Ruff and ESLint", &[Python, Node, Npm], scripts::check),
     step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
     step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),

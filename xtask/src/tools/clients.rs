@@ -64,7 +64,7 @@ fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
 }
 
 /// Returns how to run the script `name` in `dir`. `libraries` is the directory with the script's dependencies.
-fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
+pub(super) fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
     let interpreter_prefix = scripts::interpreter_prefix(&interpreter)?;
     // The e2e containers always mount /usr.

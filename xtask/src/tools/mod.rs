@@ -7,6 +7,7 @@ pub mod crds;
 pub mod go;
 pub mod go_oracle;
 pub mod kubernetes;
+pub mod mixtures;
 pub mod nodes;
 pub mod prometheus;
 pub mod rocketmq;

@@ -7,7 +7,6 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::clients::Program;
 use super::maven;
 use crate::{cache, process};
 
@@ -153,19 +152,8 @@ pub fn compile_e2e_client(version: &str) -> Result<PathBuf> {
     compile_java_classes("rocketmq-driver", &["tests/e2e/java", E2E_HISTORY], version, &fetch_server_jars(version)?)
 }
 
-/// The class with which both Java test clients record their history.
-const E2E_HISTORY: &str = "tests/e2e/java/history";
-
-/// Compiles the e2e test client for gRPC, with the library version of `rmq client`.
-pub fn build_grpc_mixture() -> Result<Program> {
-    let pom = std::fs::read_to_string(process::project_root().join("templates/clients/java-grpc/pom.xml"))?;
-    let jars = maven::fetch_dependencies("client-java-grpc-lib", "libraries of the java-grpc client", &pom)?;
-    let classes = compile_java_classes("grpc-mixture", &["tests/e2e/java/grpc", E2E_HISTORY], &pom, &jars)?;
-    let class_path = format!("{}:{}/*", classes.display(), jars.display());
-    let options = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Duser.home=/tmp"];
-    let command_line = [&["java"][..], &options, &["-cp", &class_path, "GrpcMixture"]].concat();
-    Ok(Program { command_line: command_line.into_iter().map(str::to_owned).collect(), folders: vec![classes, jars] })
-}
+/// The class with which the Java test clients record their history.
+pub(super) const E2E_HISTORY: &str = "tests/e2e/java/history";
 
 /// Returns a command that runs `Probe` of tests/tools/acl with these jars and the ACL provider on the class path.
 pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
@@ -179,7 +167,7 @@ pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
 
 /// Compiles the Java files in `sources` against `jars`, and returns the directory with the classes.
 /// `sources` lists directories relative to the project root. `tool` names the cache entry.
-fn compile_java_classes(tool: &str, sources: &[&str], version: &str, jars: &Path) -> Result<PathBuf> {
+pub(super) fn compile_java_classes(tool: &str, sources: &[&str], version: &str, jars: &Path) -> Result<PathBuf> {
     let mut paths = Vec::new();
     for directory in sources {
         paths.extend(sorted_dir_entries(&process::project_root().join(directory))?);

@@ -81,6 +81,10 @@ pub(in crate::analysis::discovery) fn collect_from_container(
         collected.push(new_evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(field)));
     }
     for (_, port) in &container.ports {
+        // The ACL sync runs no server, but has a metrics port.
+        if container.start.is_idle && port.value == ports::METRICS {
+            continue;
+        }
         if let Some((_, role)) = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value) {
             let text = msg!("it declares port {}", port.value);
             let evidence = new_evidence(EvidenceKind::Port, Weight::Weak, Some(*role), text, None);

@@ -9,7 +9,8 @@ use crate::analysis::discovery::java_size;
 use crate::analysis::plan::comparison::{ObjectPair, ObjectVersion};
 use crate::analysis::plan::diff::option_name;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reported_elsewhere_if, unknown};
-use crate::analysis::plan::{Effect, Severity};
+use crate::analysis::plan::{Effect, Severity, acl_sync};
+use crate::cluster::acl_users::USER_SOURCE_OPTION;
 use crate::cluster::threads::PROCESSOR_COUNT_OPTION;
 use crate::diagnostic::msg;
 use crate::rocketmq::jvm;
@@ -71,6 +72,10 @@ pub(super) fn assess_option(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
         ),
         "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.is_acl_switched()),
+        USER_SOURCE_OPTION if is_added_or_removed => harmless_if(
+            new_value.is_none() || acl_sync::is_declared(context.pair.new.side),
+            "it affects only a broker that has no ACL users yet",
+        ),
         _ => NOT_ASSESSED,
     }
 }

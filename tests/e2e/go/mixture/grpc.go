@@ -20,7 +20,7 @@ const (
 )
 
 func init() {
-	rocketmq.EnableSsl = false
+	rocketmq.EnableSsl = os.Getenv("RMQ_CA") != ""
 	must(os.Setenv("rocketmq.client.logRoot", os.TempDir()))
 	rocketmq.ResetLogger()
 }

@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
  * Sends and consumes several kinds of message over gRPC, with the library's default settings.
  *
  * <p>Arguments: TOPIC,TOPIC... PROXY:PORT USER PASSWORD SEND_INTERVAL_MS. It prints a {@link
- * History}, and stops sending at the end of stdin.
+ * History}, and stops sending at the end of stdin. It uses TLS if RMQ_CA is set.
  */
 final class GrpcMixture {
     private static final ClientServiceProvider PROVIDER = ClientServiceProvider.loadService();
@@ -46,7 +46,9 @@ final class GrpcMixture {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         ClientConfigurationBuilder builder =
-                ClientConfiguration.newBuilder().setEndpoints(args[1]).enableSsl(false);
+                ClientConfiguration.newBuilder()
+                        .setEndpoints(args[1])
+                        .enableSsl(System.getenv("RMQ_CA") != null);
         if (!args[2].isEmpty()) {
             builder.setCredentialProvider(new StaticSessionCredentialsProvider(args[2], args[3]));
         }

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
  * Records what happens to the messages of one topic, for tests/e2e/src/rocketmq/history.
  *
  * <p>The topic's name ends with its kind. A message's key is its number, which also decides the
- * outcome of a transaction. tests/e2e/go/mixture/history.go has the same rules.
+ * outcome of a transaction. The Go, Python and Node.js clients have the same rules.
  */
 final class History {
     static final int ORDER_KEYS = 4;

@@ -23,6 +23,8 @@ pub struct CorefileAdditions {
     pub server_lines: String,
     /// Additional server blocks.
     pub extra_blocks: String,
+    /// Caches records for 30 s, as Kubernetes installers do, instead of 5 s.
+    pub has_default_cache: bool,
 }
 
 /// A running CoreDNS.
@@ -110,10 +112,11 @@ fn write_corefile(path: &Path, corefile: &str) -> Result<()> {
 
 /// Returns a Corefile like the default Corefile of common Kubernetes installers.
 ///
-/// This Corefile differs in three ways. It binds one address, and TTL and cache are 5 s instead of 30 s. Also, every
-/// external name resolves to NXDOMAIN.
+/// This Corefile differs in three ways. It binds one address, and TTL and cache are usually 5 s instead of 30 s.
+/// Also, every external name resolves to NXDOMAIN.
 fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
-    let CorefileAdditions { hosts, server_lines, extra_blocks } = additions;
+    let CorefileAdditions { hosts, server_lines, extra_blocks, has_default_cache } = additions;
+    let seconds = if *has_default_cache { 30 } else { 5 };
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();
     let lines = lines.concat();
     let hosts =
@@ -127,11 +130,11 @@ fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
         kubeconfig {} e2e
         pods insecure
         fallthrough in-addr.arpa ip6.arpa
-        ttl 5
+        ttl {seconds}
     }}
 {hosts}{server_lines}
     forward . 127.0.0.1:5353
-    cache 5
+    cache {seconds}
     reload 2s 1s
     loadbalance
 }}
@@ -157,6 +160,7 @@ mod tests {
             hosts: vec![("broker-0".into(), Ipv4Addr::new(192, 168, 1, 176))],
             server_lines: "    rewrite name exact a b\n".into(),
             extra_blocks: "example.com:53 {\n}".into(),
+            has_default_cache: false,
         };
         let text = render_corefile(Path::new("kubeconfig"), &additions);
         let (cluster, rest) = text.split_once("\n}\n").unwrap();

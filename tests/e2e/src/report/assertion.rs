@@ -108,6 +108,10 @@ assertions! {
     Order = "order",
     /// No consumer gets a transaction that was rolled back.
     RolledBack = "rolled-back",
+    /// A consumer keeps receiving while messages are available to it.
+    Stall = "stall",
+    /// An idle broker has no busy thread, and no server's resource use grows under a constant load.
+    Resources = "resources",
     /// A run exercised every client, kind of message and fault that it claims to.
     Coverage = "coverage",
 }

@@ -27,7 +27,8 @@ pub const SCENARIO: Scenario = Scenario {
 const BUDGETS: [(&str, f64); 5] = [
     ("plain sends", 0.95),
     ("sends beside a failing consumer", 0.85),
-    ("redeliveries", 0.8),
+    // Each of a default consumer's 20 threads waits until its retry is replicated.
+    ("redeliveries", 0.3),
     ("redeliveries to a consumer with 64 threads", 0.8),
     ("due delayed messages", 0.8),
 ];

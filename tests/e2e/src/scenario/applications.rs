@@ -1,4 +1,4 @@
-//! Java and Go applications with default settings and no retries of their own, and the check of their history.
+//! Runs a [`Workload`] with default client settings and no retries of its own, and checks its history.
 
 use std::collections::BTreeMap;
 use std::thread::sleep;
@@ -9,8 +9,9 @@ use serde_json::json;
 
 use super::harness::BROKER_GROUP;
 use super::traffic::{ClientKind, Traffic, unix_millis};
+use super::workload::{Client, Part, Workload};
 use super::{deployments, faults, topics};
-use crate::client_program::ClientProgram;
+use crate::client_program::{ClientProgram, Connection};
 use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
@@ -25,61 +26,20 @@ const MIN_MESSAGES: usize = 100;
 
 const ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
-/// The kinds of message that each client sends. A kind has a topic for each client.
-#[derive(Clone, Copy, Debug)]
-pub struct Workload {
-    pub java: &'static [&'static str],
-    pub go: &'static [&'static str],
-    /// The kinds of both gRPC clients.
-    pub grpc: &'static [&'static str],
-}
+/// The additional time for the transactions of a client that [reopens its stream late](Client::reopens_its_stream_late).
+const LATE_CHECK_TIMEOUT: Duration = Duration::from_mins(10);
 
-/// The prefix of a client's topics. The Java remoting client has none.
-const GO: &str = "go-";
-const JAVA_GRPC: &str = "java-grpc-";
-const GO_GRPC: &str = "go-grpc-";
-
-fn topic_names(prefix: &str, kinds: &[&str]) -> Vec<String> {
-    kinds.iter().map(|kind| format!("{prefix}{kind}")).collect()
-}
-
-impl Workload {
-    fn grpc_topics(self) -> Vec<String> {
-        [topic_names(JAVA_GRPC, self.grpc), topic_names(GO_GRPC, self.grpc)].concat()
-    }
-
-    fn topics(self) -> Vec<String> {
-        [topic_names("", self.java), topic_names(GO, self.go), self.grpc_topics()].concat()
-    }
-
-    /// Returns the `--set-json` argument that declares the topics and the ordered consumer groups.
-    pub fn declaration(self) -> String {
-        let (mut topics, mut groups) = (Vec::new(), Vec::new());
-        let grpc_topics = self.grpc_topics();
-        for name in self.topics() {
-            // Only proxies check a topic's type.
-            let topic_type = match name.rsplit('-').next() {
-                _ if !grpc_topics.contains(&name) => "normal",
-                Some("ordered") => "fifo",
-                Some("timer") => "delay",
-                Some("transactional") => "transaction",
-                _ => "normal",
-            };
-            topics.push(json!({"name": name, "queues": 4, "type": topic_type}));
-            if topic_type == "fifo" {
-                groups.push(json!({"name": format!("mixture-{name}"), "ordered": true}));
-            }
-        }
-        format!("topics={},groups={}", json!(topics), json!(groups))
-    }
-}
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The running clients of a [`Workload`].
 pub struct Applications<'a> {
-    java: Traffic<'a>,
-    programs: Vec<ClientProgram>,
-    topics: Vec<String>,
-    history: History,
+    release: &'a Release,
+    workload: Workload,
+    connection: Connection,
+    /// The Java remoting clients. The first one also reads the dead letters of all clients.
+    drivers: Vec<Traffic<'a>>,
+    programs: Vec<(Part, ClientProgram)>,
+    pub history: History,
 }
 
 impl<'a> Applications<'a> {
@@ -89,76 +49,137 @@ impl<'a> Applications<'a> {
     }
 
     /// Starts the clients at evenly spaced points of the route refresh interval.
+    ///
+    /// The gRPC clients use TLS if `java_client` is [`ClientKind::Secured`].
     pub fn start_with(
         release: &'a Release,
         workload: Workload,
         java_client: &ClientKind,
-        [user, password]: [&str; 2],
+        credentials: [&'static str; 2],
         send_interval: Duration,
     ) -> Result<Self> {
         // A Service needs a moment before it accepts connections.
-        let name_servers = create_name_server_services(release)?;
+        let name_server_ips = create_name_server_services(release)?;
         topics::await_topics_created(release)?;
         faults::await_all_rollouts(release)?;
-        let java = Traffic::connect_to_topic(release, workload.java[0], java_client)?;
-        for topic in workload.topics().iter().filter(|topic| topic.ends_with("dead-lettered")) {
-            if workload.grpc_topics().contains(topic) {
+
+        let ca_bundle =
+            if let ClientKind::Secured { ca_bundle, .. } = java_client { Some(ca_bundle.clone()) } else { None };
+        let connection = Connection { name_server_ips, credentials, ca_bundle, send_interval };
+        let mut applications = Self {
+            release,
+            workload,
+            connection,
+            drivers: Vec::new(),
+            programs: Vec::new(),
+            history: History::default(),
+        };
+        let mut java_topics = Vec::new();
+        for part in workload.0 {
+            let kind = match part.0 {
+                Client::Java => java_client.clone(),
+                Client::Java4 => ClientKind::Version4 { credentials },
+                _ => continue,
+            };
+            java_topics.extend(part.topics().into_iter().map(|topic| (applications.drivers.len(), topic)));
+            applications.drivers.push(Traffic::connect_to_topic(release, &part.topics()[0], &kind)?);
+        }
+        applications.read_dead_letters()?;
+
+        for part in workload.0.iter().filter(|part| !matches!(part.0, Client::Java | Client::Java4)) {
+            applications.start_program(*part)?;
+        }
+        for (index, topic) in &java_topics {
+            applications.drivers[*index].driver().start_paced_workload(topic, send_interval)?;
+            sleep(ROUTE_REFRESH / u32::try_from(java_topics.len())?);
+        }
+        for java in &applications.drivers {
+            applications.history.follow(&java.driver().history_file())?;
+        }
+        Ok(applications)
+    }
+
+    fn read_dead_letters(&self) -> Result<()> {
+        for topic in self.workload.topics().iter().filter(|topic| topic.ends_with("dead-lettered")) {
+            if self.workload.topics_of(Client::uses_grpc).contains(topic) {
                 // A gRPC consumer cannot ask for a dead letter, and the default of 16 retries takes hours.
                 let limit = format!("sh mqadmin updateSubGroup -c DefaultCluster -g mixture-{topic} -r 1");
-                let output = deployments::toolbox_output(release, &limit)?;
+                let output = deployments::toolbox_output(self.release, &limit)?;
                 ensure!(output.contains("success"), "{limit}: {output}");
             }
-            java.driver().read_dead_letters(topic)?;
+            self.drivers.first().context("only a Java client reads dead letters")?.driver().read_dead_letters(topic)?;
         }
-        let arguments =
-            |server: &str| [server, user, password, &send_interval.as_millis().to_string()].map(str::to_owned);
-        let go_topics = topic_names(GO, workload.go).join(",");
-        let mut programs = vec![ClientProgram::start_go(release, "mixture", &go_topics, &arguments(&name_servers))?];
-        if !workload.grpc.is_empty() {
-            let proxy = arguments("rocketmq-proxy:8081");
-            let [of_java, of_go] = [JAVA_GRPC, GO_GRPC].map(|prefix| topic_names(prefix, workload.grpc).join(","));
-            programs.push(ClientProgram::start_java_grpc(release, &of_java, &proxy)?);
-            programs.push(ClientProgram::start_go(release, "grpc-mixture", &of_go, &proxy)?);
+        Ok(())
+    }
+
+    fn start_program(&mut self, part: Part) -> Result<()> {
+        let program = ClientProgram::start_mixture(self.release, part, &self.connection)?;
+        self.history.follow(&program.journal)?;
+        self.programs.push((part, program));
+        Ok(())
+    }
+
+    /// Restarts the clients that [keep dead connections](Client::keeps_dead_connections), as the manual advises.
+    pub fn restart_disconnected_clients(&mut self) -> Result<()> {
+        self.programs.retain(|(part, _)| !part.0.keeps_dead_connections());
+        for part in self.workload.0.iter().filter(|part| part.0.keeps_dead_connections()) {
+            self.start_program(*part)?;
         }
-        for kind in workload.java {
-            java.driver().start_paced_workload(kind, send_interval)?;
-            sleep(ROUTE_REFRESH / u32::try_from(workload.java.len())?);
-        }
-        let mut history = History::default();
-        history.follow(&java.driver().history_file())?;
-        programs.iter().try_for_each(|program| history.follow(&program.journal))?;
-        Ok(Self { java, programs, topics: workload.topics(), history })
+        Ok(())
     }
 
     /// Waits until every producer has a new acknowledgement.
     pub fn await_acknowledgements(&mut self, timeout: Duration) -> Result<()> {
-        let (begin, since_ms) = (Instant::now(), unix_millis(SystemTime::now())?);
+        let begin = Instant::now();
+        let since_ms = unix_millis(SystemTime::now())?;
+        let topics = self.workload.topics();
         loop {
-            self.programs.iter_mut().try_for_each(ClientProgram::ensure_running)?;
-            let stalled = self.history.stalled_topics(&self.topics, since_ms)?;
+            self.programs.iter_mut().try_for_each(|(_, program)| program.ensure_running())?;
+            let stalled = self.history.stalled_topics(&topics, since_ms)?;
             if stalled.is_empty() || begin.elapsed() > timeout {
                 return Assertion::Gap.check(stalled.is_empty(), || format!("no acknowledgement on {stalled:?}"));
             }
-            sleep(Duration::from_millis(500));
+            sleep(POLL_INTERVAL);
         }
     }
 
-    /// Accepts the loss of the retries that are pending now.
-    pub fn excuse_pending_retries(&mut self) -> Result<()> {
-        self.history.excuse_pending_retries()
+    /// Waits until every gRPC consumer has a new delivery, and returns how long that took.
+    pub fn await_grpc_deliveries(&mut self, timeout: Duration) -> Result<Duration> {
+        let begin = Instant::now();
+        let since_ms = unix_millis(SystemTime::now())?;
+        let topics = self.workload.topics_of(Client::uses_grpc);
+        loop {
+            let idle = self.history.idle_consumers(&topics, since_ms)?;
+            if idle.is_empty() {
+                return Ok(begin.elapsed());
+            }
+            Assertion::Stall
+                .check(begin.elapsed() <= timeout, || format!("no delivery on {idle:?} for {timeout:?}"))?;
+            sleep(POLL_INTERVAL);
+        }
     }
 
     /// Stops the producers, waits for the consumers, and fails unless every topic passes its check.
     pub fn verify(mut self, timeout: Duration, measured: &mut Measurements) -> Result<BTreeMap<String, TopicStats>> {
         // After long outages, a producer may not have sent enough for the check.
         self.history.await_count(MIN_MESSAGES, timeout)?;
-        self.java.driver().stop_mixed_producers()?;
-        self.programs.iter_mut().for_each(ClientProgram::stop_sending);
+        self.drivers.iter().try_for_each(|java| java.driver().stop_mixed_producers())?;
+        self.programs.iter_mut().for_each(|(_, program)| program.stop_sending());
+
         let mut stats = self.history.await_delivery(timeout)?;
-        for topic in self.topics {
+        let mut late_topics = self.workload.topics_of(Client::reopens_its_stream_late);
+        late_topics.retain(|topic| topic.ends_with("transactional"));
+        if stats.iter().all(|(topic, stats)| stats.lost.is_empty() || late_topics.contains(topic)) {
+            stats = self.history.await_delivery(LATE_CHECK_TIMEOUT)?;
+        }
+
+        for topic in self.workload.topics() {
             stats.entry(topic).or_default();
         }
         measured.notes.extend(stats.iter().map(|(topic, stats)| format!("{topic}: {stats}")));
+        let acknowledged: usize = stats.values().map(|stats| stats.acknowledged).sum();
+        let lost: usize = stats.values().map(|stats| stats.lost.len()).sum();
+        measured.notes.push(format!("all {} topics: {acknowledged} acknowledged, {lost} lost", stats.len()));
         check_topics(&stats, MIN_MESSAGES)?;
         Ok(stats)
     }

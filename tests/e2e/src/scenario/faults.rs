@@ -145,6 +145,20 @@ pub fn rolling_restart(release: &Release, component: &str) -> Result<()> {
     await_rollout(release, component)
 }
 
+/// Starts a rolling restart of the proxies.
+pub fn restart_proxies(release: &Release) -> Result<()> {
+    kubectl_on_proxies(release, &["rollout", "restart"])
+}
+
+pub fn scale_proxies(release: &Release, replicas: usize) -> Result<()> {
+    kubectl_on_proxies(release, &["scale", &format!("--replicas={replicas}")])
+}
+
+fn kubectl_on_proxies(release: &Release, args: &[&str]) -> Result<()> {
+    let deployment = format!("deployment/{}-proxy", Release::DEFAULT_NAME);
+    capture_stdout(release.testbed.kubectl().args(["-n", &release.namespace]).args(args).arg(deployment)).map(drop)
+}
+
 /// Waits until the rollout of a component is complete.
 pub fn await_rollout(release: &Release, component: &str) -> Result<()> {
     kubectl_rollout(release, component, &["status", "--timeout=400s"])

@@ -110,9 +110,9 @@ fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     Ok(pids_by_pod)
 }
 
-/// Returns the fields of /proc/PID/stat, starting at the third field (the process state).
-fn read_proc_stat(process: Pid) -> Result<Vec<String>> {
-    let text = fs::read_to_string(format!("/proc/{process}/stat")).with_context(|| format!("{process} has exited"))?;
+/// Returns the fields of the file `stat` in a directory of /proc, starting at the third field (the process state).
+pub(super) fn read_proc_stat(directory: &str) -> Result<Vec<String>> {
+    let text = fs::read_to_string(format!("{directory}/stat")).with_context(|| format!("{directory} is gone"))?;
     // The second field is the command name in parentheses, which can contain spaces.
     let after_command = text.rsplit(')').next().unwrap_or_default();
     Ok(after_command.split_whitespace().map(str::to_owned).collect())
@@ -123,9 +123,18 @@ pub(super) fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     let mut ticks: u32 = 0;
     for process in processes {
         // Sum `utime`, `stime`, `cutime` and `cstime`: fields 14 to 17 of the file, or 11 to 14 of this list.
-        for field in read_proc_stat(*process)?.iter().skip(11).take(4) {
+        for field in read_proc_stat(&format!("/proc/{process}"))?.iter().skip(11).take(4) {
             ticks += field.parse::<u32>()?;
         }
+    }
+    Ok(CPU_CLOCK_TICK * ticks)
+}
+
+/// Returns the user and system time in the result of [`read_proc_stat`], without that of children.
+pub(super) fn own_cpu_time(fields: &[String]) -> Result<Duration> {
+    let mut ticks: u32 = 0;
+    for field in fields.iter().skip(11).take(2) {
+        ticks += field.parse::<u32>()?;
     }
     Ok(CPU_CLOCK_TICK * ticks)
 }
@@ -190,7 +199,7 @@ fn zombie_children(parents: &[String]) -> Result<BTreeSet<Pid>> {
     for entry in fs::read_dir("/proc")?.flatten() {
         let Ok(number) = entry.file_name().to_string_lossy().parse::<i32>() else { continue };
         let process = Pid::from_raw(number);
-        let Ok(fields) = read_proc_stat(process) else { continue };
+        let Ok(fields) = read_proc_stat(&format!("/proc/{process}")) else { continue };
         let (state, parent) = (&fields[0], &fields[1]);
         if state == "Z" && parents.contains(parent) {
             zombies.insert(process);

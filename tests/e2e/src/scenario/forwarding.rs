@@ -8,11 +8,12 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use super::accounts::{self, ORDERS_PASSWORD};
-use super::applications::{Applications, DELIVERY_TIMEOUT, Workload};
+use super::applications::{Applications, DELIVERY_TIMEOUT};
 use super::gaps::log_note;
 use super::harness::{BROKER_GROUP, Harness};
 use super::throughput::{self, Producers};
 use super::traffic::ClientKind;
+use super::workload::{Client, Part, Workload};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, outside, placement};
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
@@ -72,11 +73,13 @@ pub const IDLE_COST: Scenario = Scenario {
 /// The clients use every thread pool that stores messages, which takes the default amount of direct memory.
 pub const SETTINGS: &str = "broker.rollout.forward=true,broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
 
-const WORKLOAD: Workload = Workload {
-    java: &["normal", "async", "batch", "ordered", "delayed", "timer", "transactional", "lite-pull", "retried"],
-    go: &["normal", "async", "batch", "ordered", "delayed", "transactional", "retried"],
-    grpc: &[],
-};
+const WORKLOAD: Workload = Workload(&[
+    Part(
+        Client::Java,
+        &["normal", "async", "batch", "ordered", "delayed", "timer", "transactional", "lite-pull", "retried"],
+    ),
+    Part(Client::Go, &["normal", "async", "batch", "ordered", "delayed", "transactional", "retried"]),
+]);
 
 const ROUNDS: usize = 5;
 

@@ -1,13 +1,14 @@
 //! The state that all scenarios share: the test Kubernetes cluster (the testbed) and a reusable RocketMQ cluster.
 
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result};
 
 use super::{diagnostics, faults, services};
 use crate::control_plane::RolloutBehaviour;
+use crate::network::dns::CorefileAdditions;
 use crate::options::ScenarioInputs;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -84,6 +85,17 @@ impl Harness {
         let release = Assertion::ApiServer.label_error(Release::install(&self.testbed, namespace, arguments))?;
         await_cluster_ready(&release, measured)?;
         Ok(release)
+    }
+
+    /// Runs `test` while the cluster DNS caches records as long as in production.
+    pub fn with_default_dns_cache(&self, test: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
+        self.set_dns(&CorefileAdditions { has_default_cache: true, ..CorefileAdditions::default() })?;
+        let result = test(self);
+        result.and(self.set_dns(&CorefileAdditions::default()))
+    }
+
+    fn set_dns(&self, additions: &CorefileAdditions) -> Result<()> {
+        self.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).set_additions(additions)
     }
 
     /// Deletes a release with its namespace.

@@ -32,6 +32,8 @@ pub enum ClientKind {
         /// The ACL user name and password. An empty name disables authentication.
         credentials: [&'static str; 2],
     },
+    /// An in-cluster application with the library 4.9.7 and its default settings, whatever the brokers' version.
+    Version4 { credentials: [&'static str; 2] },
     /// An in-cluster application with default settings, and the JVM properties that avoid a failed broker group.
     AvoidingFailedGroups,
     /// An in-cluster client with ACL.
@@ -79,7 +81,7 @@ impl ClientKind {
 /// Starts the Java test client. Also returns the client's network host, or `None` for an external client.
 pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
     let testbed = &release.testbed;
-    let version = release.version();
+    let version = if matches!(kind, ClientKind::Version4 { .. }) { "4.9.7" } else { release.version() };
     let jars = client_path_for_version(&testbed.tools.rocketmq, version)?;
     let classes = client_path_for_version(&testbed.tools.driver, version)?;
     let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
@@ -98,9 +100,10 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         | ClientKind::SecuredExternal { name_servers, .. }
         | ClientKind::DefaultSettings { name_servers, .. }
         | ClientKind::Authenticated { name_servers, .. } => name_servers.clone(),
-        ClientKind::InCluster | ClientKind::AvoidingFailedGroups | ClientKind::Secured { .. } => {
-            internal_name_servers(release)
-        }
+        ClientKind::InCluster
+        | ClientKind::AvoidingFailedGroups
+        | ClientKind::Secured { .. }
+        | ClientKind::Version4 { .. } => internal_name_servers(release),
     };
     let config = client_container::ClientConfig {
         netns_path: netns_path.into(),
@@ -121,9 +124,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     };
     let command = client_container::java_command(&testbed.tools, &testbed.scratch, name, &config)?;
     let (route_refresh, credentials) = match kind {
-        ClientKind::DefaultSettings { credentials, .. } | ClientKind::SecuredExternal { credentials, .. } => {
-            (DEFAULT_ROUTE_REFRESH, *credentials)
-        }
+        ClientKind::DefaultSettings { credentials, .. }
+        | ClientKind::SecuredExternal { credentials, .. }
+        | ClientKind::Version4 { credentials } => (DEFAULT_ROUTE_REFRESH, *credentials),
         ClientKind::Secured { credentials, .. } | ClientKind::Authenticated { credentials, .. } => {
             (ROUTE_REFRESH_INTERVAL, *credentials)
         }
@@ -153,7 +156,7 @@ fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathB
 }
 
 /// Returns the in-cluster addresses of the release's name servers, as `host:port;host:port`.
-fn internal_name_servers(release: &Release) -> String {
+pub fn internal_name_servers(release: &Release) -> String {
     let names = release
         .pods("namesrv")
         .iter()

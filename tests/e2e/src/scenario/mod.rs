@@ -4,6 +4,7 @@
 //! It records measurements, and fails with a named assertion. A new scenario needs one file and one line in [`ALL`].
 
 mod accounts;
+mod acknowledge;
 mod acl;
 mod address_unpinned;
 mod agent_cost;
@@ -32,6 +33,7 @@ mod disk_full;
 mod disk_lost;
 mod disks_grown;
 mod doc_commands;
+mod endurance;
 mod faults;
 mod files_deleted;
 mod footprint;
@@ -46,7 +48,7 @@ mod hardened;
 pub mod harness;
 mod helm;
 mod host_network;
-mod java_client;
+pub mod java_client;
 mod known_defect;
 mod leader_killed;
 mod lint;
@@ -67,8 +69,10 @@ mod outside;
 mod partitioned;
 mod placement;
 mod plan;
+mod processes;
 mod production;
 mod proxies;
+mod proxy_restart;
 mod quorum_lost;
 mod replicated;
 mod retention;
@@ -88,6 +92,7 @@ mod traffic;
 mod two_groups;
 mod upgrade;
 mod version_changed;
+pub mod workload;
 mod zones;
 
 use anyhow::{Result, bail};
@@ -203,11 +208,18 @@ pub const ALL: &[&Scenario] = &[
     &controller_frozen::SCENARIO,
     &frozen::SCENARIO,
     &offsets::SCENARIO,
-    &chaos::SHORT,
-    &chaos::WORST_CASES,
-    &chaos::SECURED,
-    &chaos::UPGRADED,
-    &chaos::SOAK,
+    &acknowledge::SCENARIO,
+    &chaos::profiles::SHORT,
+    &chaos::profiles::WORST_CASES,
+    &chaos::profiles::SECURED,
+    &chaos::profiles::TWO_GROUPS,
+    &chaos::profiles::PEAK_LOAD,
+    &chaos::profiles::UPGRADED,
+    &chaos::profiles::UPGRADED_FROM_OLDER,
+    &chaos::profiles::SOAK,
+    &chaos::recovery_cost::SCENARIO,
+    &endurance::SCENARIO,
+    &proxy_restart::SCENARIO,
     &disk_full::SCENARIO,
     &startup_failures::SCENARIO,
     &native_libraries::SCENARIO,
@@ -244,6 +256,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::clients::THROUGHPUT,
     &acl::sync::SCENARIO,
     &acl::sync::BY_HELM,
+    &acl::new_brokers::SCENARIO,
     &acl::rollouts::UPGRADED,
     &acl::rollouts::ENABLED,
     &acl::rollouts::VERSION_5_5_1,
@@ -384,7 +397,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 9;
+        let named_tier_count = 11;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 
 use super::faults;
 use super::footprint::cpu_time;
@@ -100,7 +100,7 @@ impl<'a> Producers<'a> {
     fn measure_rate(&self, duration: Duration) -> Result<f64> {
         let mut brokers = Vec::new();
         for pod in self.client.release.pods("broker") {
-            brokers.push(pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("no broker process")?);
+            brokers.push(super::processes::main_process(&pod)?);
         }
         let (begin, cpu_before) = (Instant::now(), cpu_time(&brokers)?);
         for topic in &self.topics {

@@ -59,7 +59,8 @@ pub fn lint_with_javac() -> Result<()> {
     let mut javac = Command::new("javac");
     // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
     javac.args(JAVA_8_FLAGS).args(["-Xlint:all,-options", "-Werror", "-d"]).arg(output.path());
-    javac.arg("-cp").arg(std::env::join_paths([tools::test_class_path()?, tools::GRPC_CLIENT.fetch_jars()?].concat())?);
+    let jars = [tools::test_class_path()?, tools::GRPC_CLIENT.fetch_jars()?, tools::SPRING_CLIENT.fetch_jars()?];
+    javac.arg("-cp").arg(std::env::join_paths(jars.concat())?);
     process::run(javac.args(project::java_files()?))
 }
 

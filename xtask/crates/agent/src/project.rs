@@ -28,7 +28,8 @@ pub fn find_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 /// Returns all Java files: the program, its tests, and the newer end-to-end test clients.
 pub fn java_files() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for directory in ["agent/src", "agent/test", "tests/e2e/acl", "tests/e2e/java/history", "tests/e2e/java/grpc"] {
+    let clients = ["tests/e2e/acl", "tests/e2e/java/history", "tests/e2e/java/grpc", "tests/e2e/java/spring"];
+    for directory in ["agent/src", "agent/test"].into_iter().chain(clients) {
         files.extend(find_files(&process::project_root().join(directory), "java")?);
     }
     Ok(files)

@@ -32,6 +32,10 @@ pub const ROCKETMQ: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocke
 /// The gRPC client library, against which `javac` lints its end-to-end test client.
 pub const GRPC_CLIENT: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-client-java", version: "5.1.0" };
 
+/// The Spring starter, against which `javac` lints its end-to-end test client.
+pub const SPRING_CLIENT: Tool =
+    Tool { group: "org.apache.rocketmq", artifact: "rocketmq-spring-boot-starter", version: "2.2.1" };
+
 pub fn test_class_path() -> Result<Vec<PathBuf>> {
     Ok([JUNIT.fetch_jars()?, ROCKETMQ.fetch_jars()?].concat())
 }

@@ -16,7 +16,7 @@ import java.util.Random;
  *
  * <p>It starts daemon threads that use the server's port like any client. They link to no RocketMQ
  * class, and an error in them does not stop the server. The option also puts {@code dev.rmq.store}
- * and {@code dev.rmq.forward} on the class path.
+ * and {@code dev.rmq.forward} on the class path. With {@code =classes}, it does only that.
  */
 public final class JavaAgent {
     private static final int RETRY_MS = 2000;
@@ -35,7 +35,7 @@ public final class JavaAgent {
                 ProxyHealth proxy = new ProxyHealth(client, pod, System.getenv());
                 proxy.awaitMaster();
                 Client.daemon(proxy::report).start();
-            } else {
+            } else if (words.contains("broker")) {
                 System.setProperty(Relay.PROPERTY, String.valueOf(words.contains("forward")));
                 Client.daemon(() -> guardBroker(pod, client, words.contains("election"))).start();
             }

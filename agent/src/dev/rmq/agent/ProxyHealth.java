@@ -57,7 +57,7 @@ final class ProxyHealth {
                 Response response = transport.call(proxy, routeRequest().forProxy(), TIMEOUT_MS);
                 if (response.isAnswered() && !hasStarted) {
                     hasStarted = true;
-                    repairTransactionChecks();
+                    installRepairs();
                 }
                 pod.reportHealth(response.isAnswered(), response.isSuccess());
                 Thread.sleep(INTERVAL_MS);
@@ -67,15 +67,32 @@ final class ProxyHealth {
         }
     }
 
-    private void repairTransactionChecks() {
+    /** The proxy runs without a repair that fails. A label tells Prometheus if all succeeded. */
+    private void installRepairs() {
+        boolean isComplete = true;
         try {
-            Object processor = ProxyInternals.messagingProcessor();
+            Object processor = ProxyInternals.service("processor.MessagingProcessor");
             TransactionChecks.install(processor);
             StaleConnections connections = new StaleConnections(processor);
             Client.daemon(() -> connections.watch(pod)).start();
             pod.log("transaction checks are passed on");
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             pod.log("transaction checks may not reach producers: " + e);
+            isComplete = false;
+        }
+
+        try {
+            UnknownConsumers.install(pod);
+            pod.log("gRPC consumers of other proxies are served");
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("gRPC consumers may stall after a proxy stops: " + e);
+            isComplete = false;
+        }
+
+        try {
+            ProxyInternals.label("rmq_agent_complete", String.valueOf(isComplete));
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("cannot report the state of the agent: " + e);
         }
     }
 

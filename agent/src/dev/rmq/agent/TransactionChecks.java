@@ -2,9 +2,7 @@ package dev.rmq.agent;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -33,9 +31,7 @@ final class TransactionChecks implements InvocationHandler {
         Method getRelay = messagingProcessor.getClass().getMethod("getProxyRelayService");
         Object relay = getRelay.invoke(messagingProcessor);
         Field target = ProxyInternals.field(relay.getClass(), "transactionService");
-        Class<?>[] types = {target.getType()};
-        InvocationHandler handler = new TransactionChecks(target.get(relay));
-        target.set(relay, Proxy.newProxyInstance(types[0].getClassLoader(), types, handler));
+        ProxyInternals.wrap(relay, target, new TransactionChecks(target.get(relay)));
     }
 
     @Override
@@ -44,11 +40,7 @@ final class TransactionChecks implements InvocationHandler {
         if (method.getName().equals("addTransactionDataByBrokerAddr") && table != null) {
             arguments[1] = advertisedAs((String) arguments[1], table.keySet());
         }
-        try {
-            return method.invoke(stock, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
+        return ProxyInternals.passOn(stock, method, arguments);
     }
 
     /** Returns the advertised address that resolves to {@code IP:port}, or else that argument. */

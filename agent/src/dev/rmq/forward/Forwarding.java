@@ -15,10 +15,8 @@ import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Timer;
 
 /** Installs {@code broker.rollout.forward} in a broker. */
 public final class Forwarding implements LocalBroker {
@@ -54,19 +52,7 @@ public final class Forwarding implements LocalBroker {
                 Arrays.asList(broker.getRemotingServer(), broker.getFastRemotingServer());
         // The broker's own client would replace each signature with the administrator's.
         NettyRemotingClient unsigned = new NettyRemotingClient(broker.getNettyClientConfig());
-        IdleTransactions idle = local.idleTransactions();
         Relay.INSTALLED.set(Forwarder.install(local, unsigned, servers));
-        long period = Math.max(10, broker.getBrokerConfig().getTransactionOpBatchInterval() / 3);
-        new Timer("rmq-transactions", true).schedule(idle, period, period);
-    }
-
-    private IdleTransactions idleTransactions() {
-        Object transactions = broker.getTransactionalMessageService();
-        if (transactions instanceof TransactionalMessageServiceImpl) {
-            return new IdleTransactions(
-                    ((TransactionalMessageServiceImpl) transactions).getDeleteContext().values());
-        }
-        return new IdleTransactions(Collections.emptyList());
     }
 
     @Override

@@ -62,6 +62,6 @@ final class GroupPeers implements PowerLossCheck.Peers {
         RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
         request.setBody(body);
         return RemotingSerializable.decode(
-                MetadataCopy.read(broker, address, request, TIMEOUT_MS), type);
+                MetadataCopy.read(broker.getBrokerOuterAPI(), address, request, TIMEOUT_MS), type);
     }
 }

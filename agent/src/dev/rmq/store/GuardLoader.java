@@ -7,8 +7,8 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.transaction.queue.DefaultTransactionalMessageCheckListener;
 
 /**
- * The entry point of the replication guard and of forwarding. RocketMQ finds it through {@code
- * META-INF/service}.
+ * The entry point of the agent's parts that use a broker's classes, such as the replication guard.
+ * RocketMQ finds it through {@code META-INF/service}.
  *
  * <p>This extension point receives the broker before replication starts, and transaction checks
  * stay as they are. A {@code messageStorePlugIn} would hide the store's class from RocketMQ, which
@@ -18,8 +18,28 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
     @Override
     public void setBrokerController(BrokerController broker) {
         super.setBrokerController(broker);
+        boolean hasGuard = false;
         if (broker.getBrokerConfig().isEnableControllerMode()) {
-            report(broker, installGuard(broker));
+            hasGuard = installGuard(broker);
+            report(broker, hasGuard);
+        }
+        try {
+            // A later hook replaces the topic of a delayed message.
+            broker.getMessageStore().getPutMessageHookList().add(0, new ClientWrites(hasGuard));
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("replication of sends that ask to skip it", e);
+        }
+        try {
+            IdleTransactions.install(broker);
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the fix for the spinning transaction thread", e);
+        }
+        try {
+            if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
+                new UserCopy(broker).atStartup();
+            }
+        } catch (Exception | LinkageError e) {
+            reportMissing("the ACL users of other brokers", e);
         }
         try {
             if (Boolean.getBoolean(Relay.PROPERTY)) {
@@ -27,8 +47,12 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
                 System.out.println("rmq-agent: forwarding is enabled");
             }
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
-            System.out.println("rmq-agent: starting without forwarding: " + e);
+            reportMissing("forwarding", e);
         }
+    }
+
+    private static void reportMissing(String part, Throwable cause) {
+        System.out.println("rmq-agent: starting without " + part + ": " + cause);
     }
 
     private static boolean installGuard(BrokerController broker) {

@@ -18,6 +18,7 @@ import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
  */
 final class GuardedHaService extends AutoSwitchHAService implements Replication {
     private final Electable electable = new Electable();
+    private final AtomicBoolean isReportQueued = new AtomicBoolean();
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final MessageStoreConfig config;
@@ -159,20 +161,26 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
         electable.join(expanded, store::getMaxPhyOffset);
     }
 
+    /** A joining replica asks at each acknowledgement, and the superclass's queue is unbounded. */
     private void report() {
-        super.notifySyncStateSetChanged(electable.brokers());
+        if (!isReportQueued.getAndSet(true)) {
+            super.notifySyncStateSetChanged(electable.brokers());
+        }
     }
 
     @Override
     public void registerSyncStateSetChangedListener(Consumer<Set<Long>> reporter) {
         super.registerSyncStateSetChangedListener(
                 queued -> {
+                    isReportQueued.set(false);
                     // The queued set is outdated: it can add a replica that lacks messages.
                     Set<Long> proposal = electable.expand(connected(), getLocalBrokerId());
                     if (!electable.isConfirmed(proposal)) {
                         reporter.accept(proposal);
                     }
                 });
+        // A report from before this registration has reached no listener.
+        isReportQueued.set(false);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.apache.rocketmq.store.config.BrokerRole;
 import java.io.IOException;
 import java.util.Map;
 
-/** Copies a master's topics, consumer groups and offsets to this broker's store. */
+/** Copies a master's topics, consumer groups, offsets and ACL users to this broker's store. */
 final class MetadataCopy implements MetadataGate.Copy {
     private static final int TIMEOUT_MS = 10_000;
 
@@ -47,6 +47,9 @@ final class MetadataCopy implements MetadataGate.Copy {
         requireCopied(
                 "group", groups, broker.getSubscriptionGroupManager().getSubscriptionGroupTable());
         copyOffsets(master);
+        if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
+            new UserCopy(broker).from(api, master);
+        }
     }
 
     /** In 5.5.0, only the manager can parse its own table (apache/rocketmq#10284). */
@@ -85,17 +88,16 @@ final class MetadataCopy implements MetadataGate.Copy {
     }
 
     private byte[] read(String master, int code) throws Exception {
-        return read(broker, master, RemotingCommand.createRequestCommand(code, null), TIMEOUT_MS);
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        return read(broker.getBrokerOuterAPI(), master, request, TIMEOUT_MS);
     }
 
-    /** Sends a request with the broker's own client, and returns the body of its response. */
+    /** Sends a request, and returns the body of its response. */
     static byte[] read(
-            BrokerController broker, String address, RemotingCommand request, int timeoutMillis)
+            BrokerOuterAPI api, String address, RemotingCommand request, int timeoutMillis)
             throws Exception {
         RemotingCommand response =
-                broker.getBrokerOuterAPI()
-                        .getRemotingClient()
-                        .invokeSync(address, request, timeoutMillis);
+                api.getRemotingClient().invokeSync(address, request, timeoutMillis);
         if (response.getCode() != ResponseCode.SUCCESS) {
             throw new IOException(
                     "request " + request.getCode() + " failed with code " + response.getCode());

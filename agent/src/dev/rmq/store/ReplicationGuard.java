@@ -2,7 +2,7 @@ package dev.rmq.store;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.controller.ReplicasManager;
-import org.apache.rocketmq.broker.processor.AckMessageProcessor;
+import org.apache.rocketmq.broker.processor.PopBufferMergeService;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.CommitLog;
@@ -54,18 +54,28 @@ final class ReplicationGuard {
                 new RetryProcessor(
                         server.getProcessorPair(RequestCode.CONSUMER_SEND_MSG_BACK).getObject1(),
                         service);
-        List<PutMessageHook> hooks = putMessageHooks(broker, service);
+        PopBufferMergeService popBuffer =
+                broker.getPopMessageProcessor().getPopBufferMergeService();
+        int maxCheckpoints = broker.getBrokerConfig().getPopCkMaxBufferSize();
+        PendingCheckpoints checkpoints =
+                new PendingCheckpoints(
+                        service, () -> popBuffer.getBufferedCKSize() >= maxCheckpoints);
+        List<PutMessageHook> hooks = backgroundWrites(broker, service);
         PowerLossCheck powerLoss = PowerLossCheck.of(broker);
 
         for (RemotingServer each : Arrays.asList(server, broker.getFastRemotingServer())) {
             each.registerProcessor(
                     RequestCode.GET_TIMER_CHECK_POINT, service.timers, adminExecutor);
             retries.register(each);
+            each.registerRPCHook(checkpoints);
         }
         broker.getBrokerOuterAPI().registerRPCHook(routes);
         broker.getBrokerOuterAPI().registerRPCHook(powerLoss);
         // A later hook replaces the topic of a delayed message.
         store.getPutMessageHookList().addAll(0, hooks);
+        store.getPutMessageHookList().add(0, checkpoints);
+        // A shutdown would wait 90 s for the thread that holds the checkpoints.
+        popBuffer.setDaemon(true);
         ofSchedule.set(broker, schedule);
         ofReplicas.set(broker.getReplicasManager(), service);
         ofStore.set(store, service);
@@ -77,31 +87,20 @@ final class ReplicationGuard {
         broker.getConfiguration().registerConfig(marker);
     }
 
-    private static List<PutMessageHook> putMessageHooks(
-            BrokerController broker, Replication replication) {
+    private static List<PutMessageHook> backgroundWrites(
+            BrokerController broker, Replication replication) throws ReflectiveOperationException {
         MessageStore store = broker.getMessageStore();
+        Revival revival = new Revival(broker.getAckMessageProcessor());
         return Arrays.asList(
                 new BackgroundWrites(
-                        "PopReviveService_",
-                        () -> isRevivalStopped(broker.getAckMessageProcessor()),
-                        store::putMessage,
-                        replication),
+                        "PopReviveService_", revival::isStopped, store::putMessage, replication),
                 new BackgroundWrites(
                         "TransactionalMessageCheckService",
                         () ->
                                 !replication.isMaster()
                                         || broker.getTransactionalMessageCheckService().isStopped(),
                         store::putMessage,
-                        replication),
-                new ReplicatedRetries());
-    }
-
-    /** The revival commits its offset unless it is switched off, which a shutdown does not do. */
-    private static boolean isRevivalStopped(AckMessageProcessor revival) {
-        if (revival.getPopReviveServices()[0].isStopped()) {
-            revival.setPopReviveServiceStatus(false);
-        }
-        return !revival.isPopReviveServiceRunning();
+                        replication));
     }
 
     /**

@@ -51,6 +51,7 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
             risks.push(msg!("replicas get no consumer offsets, so consumers can receive all messages again"));
         }
         risks.push(msg!("a replica is ready before it replicates"));
+        risks.push(msg!("the sends of rocketmq-spring 2.2.1 and earlier do not wait for replication"));
     }
     let advertises_names = cluster
         .groups
@@ -59,6 +60,9 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
         .any(|member| member.advertised.parse::<IpAddr>().is_err());
     if cluster.proxies.is_some() && advertises_names {
         risks.push(msg!("proxies drop transaction checks, so open transactions are discarded"));
+    }
+    if cluster.proxies.is_some() {
+        risks.push(msg!("Go, Python and C# consumers stall after a proxy restart"));
     }
     if !cluster.name_servers.joined.is_empty() {
         risks.push(msg!("brokers start even if the joined cluster uses their name"));

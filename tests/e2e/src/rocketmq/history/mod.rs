@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::fs::File;
 use std::io::Read as _;
+use std::ops::Range;
 use std::path::Path;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -14,12 +15,20 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail};
 
 use crate::report::assertion::{Assertion, combine_checks};
+use stall::Stalls;
 
+mod stall;
 #[cfg(test)]
 mod tests;
 
 /// Ordered messages keep their order if their numbers are equal modulo this.
 const ORDER_KEYS: u64 = 4;
+
+/// How long a consumer may receive nothing while a message is available to it.
+pub const STALL_LIMIT: Duration = Duration::from_mins(2);
+
+/// The delay of a delayed or timer message.
+const DELAY_MS: u64 = 5000;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
@@ -38,6 +47,8 @@ struct Topic {
     /// The message numbers, in the order in which they were first consumed.
     consumption_order: Vec<u64>,
     last_acknowledged_ms: Option<u64>,
+    last_delivered_ms: Option<u64>,
+    stalls: Stalls,
     longest_pause_ms: u64,
     longest_pause_start_ms: u64,
     errors: BTreeMap<String, u64>,
@@ -95,6 +106,10 @@ pub struct TopicStats {
     pub longest_start_ms: u64,
     /// The longest time from the start of a send, or the end of its delay, to the delivery, in milliseconds.
     pub delay_ms: u64,
+    /// The longest time in which the consumer received nothing while a message was available, in milliseconds.
+    pub stall_ms: u64,
+    /// When that time ended, in Unix milliseconds.
+    pub stall_end_ms: u64,
     /// The number of failed sends, by error.
     pub errors: BTreeMap<String, u64>,
 }
@@ -121,8 +136,14 @@ impl History {
         let fields: Vec<&str> = line.splitn(5, '\t').collect();
         let [time, event, topic, number, detail] = fields[..] else { bail!("a history line needs five fields") };
         let (time, number): (u64, u64) = (time.parse()?, number.parse()?);
+        let is_transactional = topic.ends_with("transactional");
         let topic = self.topics.entry(topic.to_owned()).or_default();
         let message = topic.messages.entry(number).or_default();
+        if event == "consumed" || event == "rejected" {
+            // No fault follows the end of sending, but an open transaction still waits for its check.
+            topic.stalls.on_delivery(time, !topic.is_sending && !is_transactional);
+            topic.last_delivered_ms = Some(time);
+        }
         match event {
             "started" => topic.is_sending = true,
             "stopped" => topic.is_sending = false,
@@ -130,6 +151,9 @@ impl History {
             "failed" => *topic.errors.entry(detail.chars().take(120).collect()).or_default() += 1,
             "acknowledged" => {
                 (message.acknowledged_ms, message.due_ms) = (Some(time), detail.parse()?);
+                if !message.is_rolled_back && message.consumed + message.rejected == 0 {
+                    topic.stalls.on_available(time);
+                }
                 let pause = time.saturating_sub(topic.last_acknowledged_ms.replace(time).unwrap_or(time));
                 if pause > topic.longest_pause_ms {
                     (topic.longest_pause_ms, topic.longest_pause_start_ms) = (pause, time - pause);
@@ -155,6 +179,37 @@ impl History {
         self.update()?;
         let last_ms = |name: &String| self.topics.get(name).and_then(|topic| topic.last_acknowledged_ms);
         Ok(topics.iter().filter(|name| last_ms(name).is_none_or(|time| time < since_ms)).collect())
+    }
+
+    /// Returns those of `topics` that have no delivery at or after a time.
+    pub fn idle_consumers<'a>(&mut self, topics: &'a [String], since_ms: u64) -> Result<Vec<&'a String>> {
+        self.update()?;
+        let last_ms = |name: &String| self.topics.get(name).and_then(|topic| topic.last_delivered_ms);
+        Ok(topics.iter().filter(|name| last_ms(name).is_none_or(|time| time < since_ms)).collect())
+    }
+
+    /// Returns the times of all acknowledgements in a period, in order.
+    pub fn acknowledgement_times(&mut self, period_ms: &Range<u64>) -> Result<Vec<u64>> {
+        self.update()?;
+        let messages = self.topics.values().flat_map(|topic| topic.messages.values());
+        let mut times: Vec<u64> = messages.filter_map(|message| message.acknowledged_ms).collect();
+        times.retain(|time| period_ms.contains(time));
+        times.sort_unstable();
+        Ok(times)
+    }
+
+    /// Returns the topics that have a message which was both sent and acknowledged within a period.
+    pub fn topics_written_during(&mut self, period_ms: &Range<u64>) -> Result<Vec<String>> {
+        self.update()?;
+        let mut written = Vec::new();
+        for (name, topic) in &self.topics {
+            // A message is due at most its delay after the start of its send.
+            let mut later = topic.messages.values().filter(|message| message.due_ms >= period_ms.start + DELAY_MS);
+            if later.any(|message| message.acknowledged_ms.is_some_and(|time| time < period_ms.end)) {
+                written.push(name.clone());
+            }
+        }
+        Ok(written)
     }
 
     /// Waits until every topic has `count` acknowledgements outside rollbacks, or until the timeout.
@@ -202,6 +257,8 @@ impl Topic {
             disordered: if is_ordered { self.count_disordered() } else { 0 },
             longest_ms: self.longest_pause_ms,
             longest_start_ms: self.longest_pause_start_ms,
+            stall_ms: self.stalls.longest_ms,
+            stall_end_ms: self.stalls.longest_end_ms,
             errors: self.errors.clone(),
             ..TopicStats::default()
         };
@@ -243,7 +300,7 @@ impl Topic {
 }
 
 impl TopicStats {
-    /// Fails if a message was lost, delivered out of order or delivered after a rollback.
+    /// Fails if a message was lost, delivered out of order or delivered after a rollback, or if the consumer stalled.
     /// Also fails unless at least `minimum` messages took the path that the topic is named after.
     pub fn check(&self, topic: &str, minimum: usize) -> Result<()> {
         let describe = || format!("{topic}: {self}");
@@ -260,6 +317,7 @@ impl TopicStats {
             Assertion::NothingLost.check(self.lost.is_empty(), describe),
             Assertion::Order.check(self.disordered == 0, describe),
             Assertion::RolledBack.check(self.leaked == 0, describe),
+            Assertion::Stall.check(Duration::from_millis(self.stall_ms) < STALL_LIMIT, describe),
             Assertion::Coverage.check(covered >= minimum, describe),
         ])
     }
@@ -290,6 +348,7 @@ impl fmt::Display for TopicStats {
             }
         }
         write!(out, ", {} ms without a send from {}", self.longest_ms, clock_time(self.longest_start_ms))?;
+        write!(out, ", {} ms without a delivery until {}", self.stall_ms, clock_time(self.stall_end_ms))?;
         write!(out, ", consumer delay {} ms", self.delay_ms)?;
         match self.errors.iter().max_by_key(|(_, count)| **count) {
             Some((text, count)) => write!(out, ", {} failed sends ({count} x {text})", self.failed_sends()),

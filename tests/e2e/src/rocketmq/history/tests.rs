@@ -69,3 +69,35 @@ fn the_report_says_when_the_longest_pause_began() {
     let report = history.stats()["normal"].to_string();
     assert!(report.contains("30000 ms without a send from 00:01:02,"), "{report}");
 }
+
+/// Returns a history from events of the form `SECOND EVENT NUMBER`. A message is due when it is acknowledged.
+fn timed(topic: &str, events: &[(u64, &str, u64)]) -> History {
+    let mut history = History::default();
+    history.record(&format!("0\tstarted\t{topic}\t0\t")).unwrap();
+    for (second, event, number) in events {
+        history.record(&format!("{second}000\t{event}\t{topic}\t{number}\t{second}000")).unwrap();
+    }
+    history
+}
+
+#[test]
+fn a_consumer_stalls_only_while_the_cluster_serves() {
+    let stall = |topic: &str, events: &[(u64, &str, u64)]| timed(topic, events).stats()[topic].stall_ms / 1000;
+    let mut served: Vec<_> = (1..=121).map(|second| (second, "acknowledged", second)).collect();
+    served.extend((1..=121).map(|number| (122, "consumed", number)));
+    let failure = timed("normal", &served).stats()["normal"].check("normal", 1).unwrap_err();
+    assert_eq!(AssertionFailure::assertion_of(&failure), Some(Assertion::Stall));
+
+    assert_eq!(stall("normal", &[(1, "acknowledged", 1), (300, "acknowledged", 2), (301, "consumed", 1)]), 11);
+    assert_eq!(stall("normal", &[(1, "consumed", 1), (1, "acknowledged", 1), (300, "consumed", 2)]), 0);
+    let after_the_end = [(1, "acknowledged", 1), (2, "stopped", 0), (151, "consumed", 1)];
+    assert_eq!(stall("normal", &after_the_end), 150);
+    assert_eq!(stall("transactional", &after_the_end), 10);
+}
+
+#[test]
+fn a_send_that_began_before_an_outage_is_not_written_during_it() {
+    let mut history = timed("normal", &[(12, "acknowledged", 1), (41, "acknowledged", 2)]);
+    assert!(history.topics_written_during(&(10_000..40_000)).unwrap().is_empty());
+    assert_eq!(history.topics_written_during(&(10_000..42_000)).unwrap(), ["normal"]);
+}

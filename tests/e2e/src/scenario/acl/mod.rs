@@ -2,6 +2,7 @@
 
 pub mod clients;
 pub mod matrix;
+pub mod new_brokers;
 mod revoked;
 pub mod rollouts;
 pub mod sync;

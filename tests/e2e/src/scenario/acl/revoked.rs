@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
 use super::sync::{CHANGE_TIMEOUT, Installer};
-use crate::client_program::ClientProgram;
+use crate::client_program::{ClientProgram, Connection};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -14,21 +14,25 @@ use crate::scenario::accounts::ORDERS_PASSWORD;
 use crate::scenario::applications::create_name_server_services;
 use crate::scenario::faults;
 use crate::scenario::traffic::unix_millis;
+use crate::scenario::workload::{Client, Part, Workload};
 
-const GO: &str = "go-normal";
-const GO_GRPC: &str = "go-grpc-normal,go-grpc-simple";
-const JAVA_GRPC: &str = "java-grpc-normal,java-grpc-simple";
+const WORKLOAD: Workload = Workload(&[
+    Part(Client::Go, &["normal"]),
+    Part(Client::GoGrpc, &["normal", "simple"]),
+    Part(Client::JavaGrpc, &["normal", "simple"]),
+]);
 
 /// A client that neither sends nor consumes for this long has lost its access. A long poll lasts 30 s.
 const SILENCE: Duration = Duration::from_secs(40);
 
-fn client_topics() -> impl Iterator<Item = &'static str> {
-    [GO, GO_GRPC, JAVA_GRPC].into_iter().flat_map(|topics| topics.split(','))
-}
-
 /// Returns the scenario's `topics`.
 pub(super) fn topics() -> Value {
-    ["orders", "payments"].into_iter().chain(client_topics()).map(|name| json!({"name": name})).collect()
+    ["orders", "payments"]
+        .map(str::to_owned)
+        .into_iter()
+        .chain(WORKLOAD.topics())
+        .map(|name| json!({"name": name}))
+        .collect()
 }
 
 /// `kept` is a user that stays declared.
@@ -44,8 +48,8 @@ pub(super) fn check_every_client(installer: &Installer, kept: &Value, measured: 
     let leaving_clients = start_clients(release, &name_servers, "leaving")?;
     wait_for("messages of the user that leaves", CHANGE_TIMEOUT, || {
         let events = events(&leaving_clients)?;
-        let has = |kind, topic| events.iter().any(|event| event.kind == kind && event.topic == topic);
-        Ok(client_topics().all(|topic| has("acknowledged", topic) && has("consumed", topic)).then_some(()))
+        let has = |kind, topic: &str| events.iter().any(|event| event.kind == kind && event.topic == topic);
+        Ok(WORKLOAD.topics().iter().all(|topic| has("acknowledged", topic) && has("consumed", topic)).then_some(()))
     })?;
 
     let (start, removed_ms) = (Instant::now(), unix_millis(SystemTime::now())?);
@@ -58,7 +62,7 @@ pub(super) fn check_every_client(installer: &Installer, kept: &Value, measured: 
         Ok((last_ms < unix_millis(SystemTime::now() - SILENCE)?).then_some(last_ms))
     })?;
     let others = events(&staying_clients)?;
-    for topic in client_topics() {
+    for topic in WORKLOAD.topics() {
         let recent = || others.iter().filter(|event| event.topic == topic && event.time_ms > removed_ms);
         ensure!(recent().all(|event| event.kind != "failed"), "a send of another user to {topic} failed");
         ensure!(recent().any(|event| event.kind == "consumed" && event.time_ms > last_ms), "{topic} has no consumer");
@@ -68,13 +72,14 @@ pub(super) fn check_every_client(installer: &Installer, kept: &Value, measured: 
     Ok(())
 }
 
-fn start_clients(release: &Release, name_servers: &str, user: &str) -> Result<[ClientProgram; 3]> {
-    let arguments = |server: &str| [server, user, ORDERS_PASSWORD, "500"].map(str::to_owned);
-    Ok([
-        ClientProgram::start_go(release, "mixture", GO, &arguments(name_servers))?,
-        ClientProgram::start_go(release, "grpc-mixture", GO_GRPC, &arguments("rocketmq-proxy:8081"))?,
-        ClientProgram::start_java_grpc(release, JAVA_GRPC, &arguments("rocketmq-proxy:8081"))?,
-    ])
+fn start_clients(release: &Release, name_servers: &str, user: &'static str) -> Result<Vec<ClientProgram>> {
+    let connection = Connection {
+        name_server_ips: name_servers.to_owned(),
+        credentials: [user, ORDERS_PASSWORD],
+        ca_bundle: None,
+        send_interval: Duration::from_millis(500),
+    };
+    WORKLOAD.0.iter().map(|part| ClientProgram::start_mixture(release, *part, &connection)).collect()
 }
 
 /// A line of a client's history.

@@ -25,14 +25,14 @@ pub const SCENARIO: Scenario = Scenario {
     description: "a cluster from rmq b9631158 switches to `acl.sync: prune`; users are then added, narrowed, given a \
             new password and removed, with no restart and no failed send of another user",
     tier: RunTier::All,
-    tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::GrpcMixture],
+    tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::Mixture("java-grpc")],
     run: |harness, measured| run(harness, measured, "5.5.0", None),
 };
 
 pub const BY_HELM: Scenario = Scenario {
     name: "acl-sync-helm",
     description: "like `acl-sync`, but with Helm 3 and RocketMQ 5.5.1",
-    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::GoProducers, Tool::GrpcMixture, Tool::Helm],
+    tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::GoProducers, Tool::Mixture("java-grpc"), Tool::Helm],
     run: |harness, measured| run(harness, measured, "5.5.1", Some(Helm::v3(&harness.testbed)?)),
     ..SCENARIO
 };
@@ -146,7 +146,7 @@ fn change_user<'a>(installer: &'a Installer, measured: &mut Measurements) -> Res
     let without_secret = json!({"name": "a-ghost", "secret": "missing"});
     installer.apply(&[billing(&["orders", "pay*"]), without_secret])?;
     await_access(&clients, [true, true], "added user", measured)?;
-    await_log(release, "User a-ghost is unchanged: Secret missing does not exist", CHANGE_TIMEOUT)?;
+    await_log(release, "User a-ghost gets no password: Secret missing does not exist", CHANGE_TIMEOUT)?;
     ensure!(release.pods("acl-sync").iter().all(|pod| !pod.snapshot().is_ready), "a missing Secret is not visible");
 
     installer.apply(&[billing(&["pay*"])])?;
@@ -207,16 +207,14 @@ fn revoke_while_down(installer: &Installer, clients: &[Traffic<'_>; 2], measured
     await_access(clients, [false, false], "removed user", measured)?;
     emptied.keep_down()?;
     store_emptied::empty_directory(emptied.snapshot().volumes.get("store").context("a broker without a store")?)?;
-    for (pod, change) in [(stale, "user billing deleted"), (emptied, "rules of team-999 updated")] {
-        let line = format!("{}: {change}", pod.name);
-        let earlier = release.pod_logs(SYNC_PODS).matches(&line).count();
+    let revoked = (stale, SYNC_PODS, format!("{}: user billing deleted", stale.name));
+    for (pod, log, line) in [revoked, (emptied, emptied.name.as_str(), "copied ACL users".to_owned())] {
+        let earlier = release.pod_logs(log).matches(&line).count();
         pod.allow_restart();
         wait_for("the broker's start", CHANGE_TIMEOUT, || Ok(is_listening(release, pod)?.then_some(())))?;
         let started = Instant::now();
-        wait_for(&line, START_TIMEOUT, || {
-            Ok((release.pod_logs(SYNC_PODS).matches(&line).count() > earlier).then_some(()))
-        })?;
-        measured.notes.push(format!("{change}: {:.1} s after the broker's start", started.elapsed().as_secs_f64()));
+        wait_for(&line, START_TIMEOUT, || Ok((release.pod_logs(log).matches(&line).count() > earlier).then_some(())))?;
+        measured.notes.push(format!("{line}: {:.1} s after the broker's start", started.elapsed().as_secs_f64()));
     }
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // Without the emptied replica, only the stale one can be elected.

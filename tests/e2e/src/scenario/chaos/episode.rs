@@ -1,6 +1,7 @@
 //! Injects and heals the faults of one episode.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
 use std::thread::sleep;
@@ -18,7 +19,6 @@ use crate::release::Release;
 use crate::rocketmq::history::clock_time;
 use crate::scenario::controllers::leader_controller;
 use crate::scenario::faults;
-use crate::scenario::harness::BROKER_GROUP;
 use crate::scenario::store_emptied::empty_directory;
 use crate::scenario::traffic::unix_millis;
 use crate::testbed::{NODES, Testbed};
@@ -42,8 +42,20 @@ impl Disks {
 pub struct Injector<'a> {
     pub release: &'a Release,
     pub disks: &'a Disks,
+    /// The names of the broker groups.
+    pub groups: &'a [&'a str],
     /// The current value of `broker.rollout.forward`.
     pub forwards: bool,
+}
+
+/// What happened in an episode.
+#[derive(Default)]
+pub struct Outcome {
+    /// The faults that could not overlap with the first one.
+    pub postponed: Vec<Fault>,
+    /// When two brokers of the only group were certainly down, in Unix milliseconds.
+    pub outage_ms: Option<Range<u64>>,
+    pub has_proxy_lost_power: bool,
 }
 
 /// A fault and the Pods that it hits.
@@ -67,30 +79,34 @@ impl Strike {
 
     /// Returns true if this strike may begin while `first` lasts.
     ///
-    /// They must hit different Pods. A strike that discards data must also spare a broker that is certainly in sync.
-    fn may_overlap(&self, first: &Self, brokers: &[Arc<PodHandle>]) -> bool {
+    /// They must hit different Pods. A strike that discards data must also spare a broker that is certainly in sync, in
+    /// each group.
+    fn may_overlap(&self, first: &Self, groups: &[Vec<Arc<PodHandle>>]) -> bool {
         let shares_pods =
             self.victims.iter().any(|pod| first.hits(pod)) || first.victims.iter().any(|pod| self.hits(pod));
         let discards_data = matches!(self.action(), Action::PowerLoss | Action::Empty);
-        !shares_pods && (!discards_data || brokers.iter().any(|pod| !first.hits(pod) && !self.hits(pod)))
+        let spares_brokers = groups.iter().all(|brokers| brokers.iter().any(|pod| !first.hits(pod) && !self.hits(pod)));
+        !shares_pods && (!discards_data || spares_brokers)
     }
 }
 
 impl Injector<'_> {
-    /// Runs the faults on a healthy cluster, and returns those that could not overlap with the first one.
-    pub fn run(&mut self, episode: &[Fault]) -> Result<Vec<Fault>> {
-        let brokers = self.release.pods("broker");
-        let (mut strikes, mut postponed) = (Vec::<Strike>::new(), Vec::new());
+    /// Runs the faults on a healthy cluster.
+    pub fn run(&mut self, episode: &[Fault]) -> Result<Outcome> {
+        let groups: Vec<_> = self.groups.iter().map(|group| self.brokers(group)).collect();
+        let mut strikes: Vec<Strike> = Vec::new();
+        let mut outcome = Outcome::default();
         for &fault in episode {
-            let mut candidates = self.candidates(fault.card)?;
-            let rotation = fault.choice % candidates.len();
+            let mut candidates = self.candidates(fault.card, self.groups[fault.choice % self.groups.len()])?;
+            let rotation = fault.choice / self.groups.len() % candidates.len();
             candidates.rotate_left(rotation);
             let mut options = candidates.into_iter().map(|victims| Strike { fault, victims });
-            match options.find(|option| strikes.iter().all(|earlier| option.may_overlap(earlier, &brokers))) {
+            match options.find(|option| strikes.iter().all(|earlier| option.may_overlap(earlier, &groups))) {
                 Some(strike) => strikes.push(strike),
-                None => postponed.push(Fault { start: Duration::ZERO, ..fault }),
+                None => outcome.postponed.push(Fault { start: Duration::ZERO, ..fault }),
             }
         }
+
         let mut steps = Vec::new();
         for strike in &strikes {
             steps.push((strike.fault.start, true, strike));
@@ -100,28 +116,59 @@ impl Injector<'_> {
         let begin = Instant::now();
         for (time, is_start, strike) in steps {
             sleep(time.saturating_sub(begin.elapsed()));
-            let victims: Vec<String> =
-                strike.victims.iter().map(|pod| format!("{} on {}", pod.name, pod.node)).collect();
-            let now = clock_time(unix_millis(SystemTime::now())?);
-            let step = if is_start { "start" } else { "end" };
-            log_progress(&format!("{now} {step} of {}: {}", strike.fault, victims.join(", ")));
-            if is_start { self.inject(strike)? } else { self.heal(strike)? }
+            self.run_step(strike, is_start, &mut outcome)?;
         }
-        Ok(postponed)
+        Ok(outcome)
+    }
+
+    fn run_step(&mut self, strike: &Strike, is_start: bool, outcome: &mut Outcome) -> Result<()> {
+        let victims: Vec<String> = strike.victims.iter().map(|pod| format!("{} on {}", pod.name, pod.node)).collect();
+        let now_ms = unix_millis(SystemTime::now())?;
+        let step = if is_start { "start" } else { "end" };
+        log_progress(&format!("{} {step} of {}: {}", clock_time(now_ms), strike.fault, victims.join(", ")));
+
+        let stops_replicas = matches!(strike.fault.card, Card(Action::Kill | Action::PowerLoss, Target::BothReplicas));
+        let is_outage = stops_replicas && self.groups.len() == 1;
+        if !is_start {
+            if is_outage && let Some(outage_ms) = &mut outcome.outage_ms {
+                outage_ms.end = now_ms;
+            }
+            return self.heal(strike);
+        }
+
+        if strike.action() == Action::PowerLoss {
+            outcome.has_proxy_lost_power |= self.release.pods("proxy").iter().any(|pod| strike.hits(pod));
+        }
+        self.inject(strike)?;
+        if is_outage {
+            let down_ms = unix_millis(SystemTime::now())?;
+            outcome.outage_ms = Some(down_ms..down_ms);
+        }
+        Ok(())
+    }
+
+    fn brokers(&self, group: &str) -> Vec<Arc<PodHandle>> {
+        let mut brokers = self.release.pods("broker");
+        brokers.retain(|pod| pod.name.rsplit_once('-').is_some_and(|(stateful_set, _)| stateful_set == group));
+        brokers
     }
 
     /// Returns the possible sets of victims.
-    fn candidates(&self, Card(action, target): Card) -> Result<Vec<Vec<Arc<PodHandle>>>> {
-        let (_, master) = faults::await_master(self.release, BROKER_GROUP)?;
-        let mut replicas = self.release.pods("broker");
+    fn candidates(&self, Card(action, target): Card, group: &str) -> Result<Vec<Vec<Arc<PodHandle>>>> {
+        let (_, master) = faults::await_master(self.release, group)?;
+        let mut replicas = self.brokers(group);
         replicas.retain(|pod| pod.uid != master.uid);
+        let mut proxies = self.release.pods("proxy");
+        proxies.retain(|pod| !pod.is_deleted());
         let each_alone = |pods: Vec<Arc<PodHandle>>| pods.into_iter().map(|pod| vec![pod]).collect();
         Ok(match target {
             _ if action == Action::Rollout => vec![self.release.pods("broker")],
+            _ if matches!(action, Action::Replace | Action::ScaleDown) => vec![proxies],
             Target::Master => vec![vec![master]],
             Target::Replica => each_alone(replicas),
             Target::BothReplicas => vec![replicas],
             Target::NameServer => each_alone(self.release.pods("namesrv")),
+            Target::Proxy => each_alone(proxies),
             Target::Controller => {
                 // The leader is listed twice, which makes it the victim half of the time.
                 let mut controllers = vec![leader_controller(self.release)?.1];
@@ -133,9 +180,17 @@ impl Injector<'_> {
 
     fn inject(&mut self, strike: &Strike) -> Result<()> {
         let testbed = &self.release.testbed;
-        if strike.action() == Action::Rollout {
-            self.forwards = !self.forwards;
-            return self.release.upgrade(&["--set", &format!("broker.rollout.forward={}", self.forwards)]).map(drop);
+        match strike.action() {
+            Action::Rollout => {
+                self.forwards = !self.forwards;
+                return self
+                    .release
+                    .upgrade(&["--set", &format!("broker.rollout.forward={}", self.forwards)])
+                    .map(drop);
+            }
+            Action::Replace => return faults::restart_proxies(self.release),
+            Action::ScaleDown => return faults::scale_proxies(self.release, 1),
+            _ => {}
         }
         for pod in &strike.victims {
             match strike.action() {
@@ -178,6 +233,9 @@ impl Injector<'_> {
     }
 
     fn heal(&self, strike: &Strike) -> Result<()> {
+        if strike.action() == Action::ScaleDown {
+            return faults::scale_proxies(self.release, strike.victims.len());
+        }
         let testbed = &self.release.testbed;
         for pod in &strike.victims {
             match strike.action() {
@@ -188,7 +246,7 @@ impl Injector<'_> {
                     pod.set_frozen(false);
                 }
                 Action::Kill | Action::Empty => pod.allow_restart(),
-                Action::Rollout => {}
+                Action::Rollout | Action::Replace | Action::ScaleDown => {}
             }
         }
         Ok(())

@@ -24,6 +24,10 @@ pub enum Action {
     /// A rolling update of the brokers, which switches forwarding on or off.
     /// The old setting applies to the stopping brokers, so rollouts alternate between the two.
     Rollout,
+    /// A rolling update of the proxies.
+    Replace,
+    /// The proxies are scaled down to one for the fault's duration.
+    ScaleDown,
 }
 
 /// The role of the victims, at the start of the episode.
@@ -34,6 +38,7 @@ pub enum Target {
     BothReplicas,
     Controller,
     NameServer,
+    Proxy,
 }
 
 /// A kind of fault.
@@ -53,8 +58,10 @@ impl fmt::Display for Card {
 pub fn full_deck() -> Vec<Card> {
     let mut deck = vec![Card(Action::Empty, Target::Replica)];
     deck.extend([Card(Action::Rollout, Target::Master); 2]);
+    deck.extend([Card(Action::Replace, Target::Proxy), Card(Action::ScaleDown, Target::Proxy)]);
+    let brokers = [Target::Master, Target::Replica, Target::BothReplicas];
     for action in [Action::Kill, Action::Freeze, Action::Cut, Action::PowerLoss] {
-        for target in [Target::Master, Target::Replica, Target::BothReplicas, Target::Controller, Target::NameServer] {
+        for target in brokers.into_iter().chain([Target::Controller, Target::NameServer, Target::Proxy]) {
             deck.push(Card(action, target));
         }
     }
@@ -70,7 +77,7 @@ pub struct Fault {
     pub duration: Duration,
     /// See [`Action::Freeze`] and [`Action::Cut`].
     pub is_wide: bool,
-    /// Selects one of the Pods that have the target's role.
+    /// Selects a broker group, and one of the Pods that have the target's role.
     pub choice: usize,
 }
 
@@ -89,9 +96,11 @@ impl Fault {
             // The coordinators elect after 5 s, and the controllers after 10 s.
             Card(Action::Freeze | Action::Cut, _) => 3..=20,
             Card(Action::PowerLoss, _) => 15..=30,
-            Card(Action::Rollout, _) => 0..=0,
+            Card(Action::Rollout | Action::Replace, _) => 0..=0,
+            // The removed proxy stops after its preStop delay of 5 s.
+            Card(Action::ScaleDown, _) => 10..=20,
         };
-        Self { card, start, duration: draw_time(seconds, random), is_wide: random.bool(), choice: random.usize(..6) }
+        Self { card, start, duration: draw_time(seconds, random), is_wide: random.bool(), choice: random.usize(..12) }
     }
 }
 

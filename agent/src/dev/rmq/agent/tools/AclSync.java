@@ -1,6 +1,10 @@
 package dev.rmq.agent.tools;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,6 +54,7 @@ final class AclSync {
 
     /** Runs until the Pod stops. The readiness probe reads {@code statusFile}. */
     int run(Path statusFile) {
+        serveMetrics();
         ScheduledThreadPoolExecutor threads =
                 new ScheduledThreadPoolExecutor(Math.min(brokers.size(), MAX_THREADS));
         for (BrokerWatch broker : brokers) {
@@ -59,6 +64,27 @@ final class AclSync {
             writeStatus(statusFile, refresh());
             context.sleep(READ_SECONDS);
         }
+    }
+
+    /** The page is empty. It makes this Pod a Prometheus target, whose labels show readiness. */
+    private void serveMetrics() {
+        String port = context.variable("METRICS_PORT");
+        if (port.isEmpty()) {
+            return;
+        }
+        try {
+            HttpServer server = HttpServer.create(new InetSocketAddress(Integer.parseInt(port)), 0);
+            server.createContext("/metrics", AclSync::sendEmptyPage);
+            server.start();
+        } catch (IOException | IllegalArgumentException | LinkageError e) {
+            context.err.println("Cannot serve metrics on port " + port + ": " + e);
+        }
+    }
+
+    private static void sendEmptyPage(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+        exchange.sendResponseHeaders(200, -1);
+        exchange.close();
     }
 
     /** After an exception, the executor would silently stop this broker's checks. */

@@ -43,11 +43,11 @@ final class BrokerUsers {
                 handleUnlisted(user.getKey(), user.getValue(), declared.prunes);
             }
         }
-        for (Map.Entry<String, String> user : declared.passwords.entrySet()) {
+        for (Map.Entry<String, List<AclRule>> user : declared.rules.entrySet()) {
             String name = user.getKey();
-            if (syncAccount(name, user.getValue(), users.get(name))) {
+            if (syncAccount(name, declared.passwords.get(name), users.get(name))) {
                 List<AclRule> stored = rules.getOrDefault("User:" + name, Collections.emptyList());
-                syncRules(name, new RuleChanges(declared.rules.get(name), stored));
+                syncRules(name, new RuleChanges(user.getValue(), stored));
             }
         }
     }
@@ -77,12 +77,18 @@ final class BrokerUsers {
         }
     }
 
-    /** Returns true if the user exists and its rules may be changed. {@code stored} may be null. */
+    /**
+     * Returns true if the user exists and its rules may be changed.
+     *
+     * @param password null if the user's Secret is unusable, which must not block a revocation
+     * @param stored null if the broker lacks the user
+     */
     private boolean syncAccount(String name, String password, Json stored) {
         String body = Json.write(Collections.singletonMap("password", password));
         if (stored == null) {
             Request request = new Request(RequestCode.AUTH_CREATE_USER, body);
-            return write(request.with("username", name), "user " + name + " created");
+            return password != null
+                    && write(request.with("username", name), "user " + name + " created");
         }
         if (!isOrdinary(stored)) {
             notes.add(
@@ -92,7 +98,7 @@ final class BrokerUsers {
         if (stored.get("userStatus").text("").equalsIgnoreCase("disable")) {
             notes.add(name + " was disabled by hand, and stays disabled");
         }
-        if (!stored.get("password").text("").equals(password)) {
+        if (password != null && !stored.get("password").text("").equals(password)) {
             Request request = new Request(RequestCode.AUTH_UPDATE_USER, body);
             write(request.with("username", name), "password of " + name + " changed");
         }

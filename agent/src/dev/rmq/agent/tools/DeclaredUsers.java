@@ -81,7 +81,7 @@ final class DeclaredUsers {
     }
 
     private void readPassword(String user, String secret, Path secrets) {
-        String problem = "User " + user + " is unchanged: Secret " + secret;
+        String problem = "User " + user + " gets no password: Secret " + secret;
         try {
             byte[] bytes = Files.readAllBytes(secrets.resolve(secret).resolve("password"));
             // The init container also ignores the line ends that `echo` or an editor adds.

@@ -1,4 +1,4 @@
-package dev.rmq.forward;
+package dev.rmq.store;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;

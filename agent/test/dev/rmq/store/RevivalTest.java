@@ -1,0 +1,58 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.processor.AckMessageProcessor;
+import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.pop.PopCheckPoint;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.util.Map;
+
+public class RevivalTest {
+    @Rule public final TemporaryFolder store = new TemporaryFolder();
+
+    @Test
+    @SuppressWarnings("unchecked")
+    public void aDemotionForgetsTheInterruptedCheckpoint() throws ReflectiveOperationException {
+        MessageStoreConfig config = new MessageStoreConfig();
+        config.setStorePathRootDir(store.getRoot().getPath());
+        BrokerController broker =
+                new BrokerController(
+                        new BrokerConfig(),
+                        new NettyServerConfig(),
+                        new NettyClientConfig(),
+                        config);
+        AckMessageProcessor processor = broker.getAckMessageProcessor();
+        PopReviveService service = processor.getPopReviveServices()[3];
+        Map<PopCheckPoint, Object> inFlight =
+                (Map<PopCheckPoint, Object>)
+                        ReplicationGuard.field(PopReviveService.class, "inflightReviveRequestMap")
+                                .get(service);
+        inFlight.put(new PopCheckPoint(), null);
+        Revival revival = new Revival(processor);
+
+        String name = Thread.currentThread().getName();
+        Thread.currentThread().setName(service.getServiceName());
+        try {
+            processor.setPopReviveServiceStatus(true);
+            assertFalse(revival.isStopped());
+            assertEquals(1, inFlight.size());
+
+            processor.setPopReviveServiceStatus(false);
+            assertTrue(revival.isStopped());
+            assertEquals(0, inFlight.size());
+        } finally {
+            Thread.currentThread().setName(name);
+        }
+    }
+}
