@@ -168,7 +168,7 @@ fn brokers_of_every_mode_copy_users_only_with_the_sync() {
         let [without, with] =
             ["create", "prune"].map(|sync| format!("{}mode: {mode}\n", values(sync, &shop("{topic: a}"))));
         for (text, expected) in [(&without, false), (&with, true)] {
-            let manifests = rmq(["render", "-f", "-", "--only", "broker"]).stdin(text).run().success();
+            let manifests = rmq(["render", "-f", "-", "--only", "broker"]).stdin(text.as_str()).run().success();
             assert_eq!(manifests.contains("-Drmq.acl.firstGroup=rocketmq-broker"), expected, "{text}");
             assert!(!expected || manifests.contains("-javaagent:"), "{text}");
         }

@@ -9,6 +9,9 @@ use common::process;
 use crate::project::{self, ScratchDir};
 use crate::{compile, tools};
 
+const STORE_OPTIONS: &str = "--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED \
+    --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED";
+
 /// Runs the test classes that `args` lists by simple or qualified name. Runs all classes if `args` lists none.
 ///
 /// Arguments that start with `-D` set system properties.
@@ -24,6 +27,8 @@ pub fn run(args: &[&str]) -> Result<()> {
     java.arg("-ea").args(properties).arg(format!("-Drmq.agent.sources={}", project::agent_path("src").display()));
     // RocketMQ's classes write logs below the home directory.
     java.arg(format!("-Duser.home={}", output.path().display()));
+    // RocketMQ's store unmaps its files through the JDK's internals. Java 8 ignores this variable.
+    java.env("JDK_JAVA_OPTIONS", STORE_OPTIONS);
     java.arg("-cp").arg(std::env::join_paths(class_path)?).current_dir(process::project_root());
     process::run(java.arg("org.junit.runner.JUnitCore").args(classes))
 }

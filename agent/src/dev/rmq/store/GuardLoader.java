@@ -6,6 +6,8 @@ import dev.rmq.forward.Forwarding;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.transaction.queue.DefaultTransactionalMessageCheckListener;
 
+import java.io.IOException;
+
 /**
  * The entry point of the agent's parts that use a broker's classes, such as the replication guard.
  * RocketMQ finds it through {@code META-INF/service}.
@@ -18,6 +20,11 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
     @Override
     public void setBrokerController(BrokerController broker) {
         super.setBrokerController(broker);
+        try {
+            StoreRepair.flushAfterKill(broker.getMessageStoreConfig().getStorePathRootDir());
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("a flush of the recovered files", e);
+        }
         boolean hasGuard = false;
         if (broker.getBrokerConfig().isEnableControllerMode()) {
             hasGuard = installGuard(broker);
@@ -60,7 +67,7 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
             ReplicationGuard.install(broker);
             System.out.println("rmq-agent: the replication guard is active");
             return true;
-        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+        } catch (IOException | ReflectiveOperationException | LinkageError | RuntimeException e) {
             System.out.println("rmq-agent: cannot install the replication guard: " + e);
             return false;
         }

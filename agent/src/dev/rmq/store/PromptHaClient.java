@@ -1,5 +1,6 @@
 package dev.rmq.store;
 
+import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
@@ -23,9 +24,12 @@ final class PromptHaClient extends AutoSwitchHAClient {
     private final MessageStoreConfig config;
     private final EpochFileCache epochs;
     private final MetadataGate metadata;
+    private final DefaultMessageStore store;
+    private final StoreRepair repair;
     private final Field lastWrite =
             ReplicationGuard.field(AutoSwitchHAClient.class, "lastWriteTimestamp");
     private final Field selector = ReplicationGuard.field(AutoSwitchHAClient.class, "selector");
+    private long endBeforeHandshake;
 
     private PromptHaClient(
             AutoSwitchHAService service,
@@ -34,7 +38,9 @@ final class PromptHaClient extends AutoSwitchHAClient {
             MetadataGate metadata)
             throws IOException, NoSuchFieldException {
         super(service, service.getDefaultMessageStore(), epochs, brokerId);
-        config = service.getDefaultMessageStore().getMessageStoreConfig();
+        store = service.getDefaultMessageStore();
+        config = store.getMessageStoreConfig();
+        repair = new StoreRepair(store);
         this.epochs = epochs;
         this.metadata = metadata;
     }
@@ -69,6 +75,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
             if (haAddress != null
                     && !haAddress.isEmpty()
                     && awaitMetadata(haAddress, connectedAt)) {
+                endBeforeHandshake = store.getMaxPhyOffset();
                 return true;
             }
             closeMaster();
@@ -109,6 +116,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
         super.changeCurrentState(state);
         try {
             if (state == HAConnectionState.TRANSFER) {
+                repair.afterTruncation(endBeforeHandshake);
                 // This makes the next offset report due.
                 lastWrite.setLong(this, 0);
             } else if (state == HAConnectionState.SHUTDOWN) {
@@ -118,7 +126,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
                     waiting.wakeup();
                 }
             }
-        } catch (IllegalAccessException e) {
+        } catch (IllegalAccessException | IOException e) {
             throw new IllegalStateException(e);
         }
     }

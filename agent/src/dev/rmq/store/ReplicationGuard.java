@@ -13,6 +13,7 @@ import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -27,7 +28,7 @@ final class ReplicationGuard {
     private ReplicationGuard() {}
 
     /** Looks everything up first, so that an incompatible broker stays unchanged. */
-    static void install(BrokerController broker) throws ReflectiveOperationException {
+    static void install(BrokerController broker) throws IOException, ReflectiveOperationException {
         CommitLog log = broker.getMessageStore().getCommitLog();
         DefaultMessageStore store = (DefaultMessageStore) log.getMessageStore();
         if (store.getHaService().getClass() != AutoSwitchHAService.class
@@ -62,6 +63,7 @@ final class ReplicationGuard {
                         service, () -> popBuffer.getBufferedCKSize() >= maxCheckpoints);
         List<PutMessageHook> hooks = backgroundWrites(broker, service);
         PowerLossCheck powerLoss = PowerLossCheck.of(broker);
+        new StoreRepair(store).dropUnconfirmedEntries();
 
         for (RemotingServer each : Arrays.asList(server, broker.getFastRemotingServer())) {
             each.registerProcessor(

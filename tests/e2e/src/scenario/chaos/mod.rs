@@ -71,9 +71,18 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
 
     // The history also helps to explain a cluster that has not recovered.
     let verified = applications.verify(DELIVERY_TIMEOUT, measured).map(drop);
-    combine_checks([injected, verified, ensure_no_spinning(&release, measured)])?;
+    combine_checks([injected, verified, check_consume_queues(&release), ensure_no_spinning(&release, measured)])?;
     harness.delete_release(&release)?;
     harness.testbed.restore_nodes()
+}
+
+/// A gap in a replica's consume queue loses messages only if that replica is elected later.
+///
+/// The thread `main` also logs the gaps that the agent closes before the store starts.
+fn check_consume_queues(release: &Release) -> Result<()> {
+    let log = release.pod_logs("rocketmq-broker");
+    let gap = log.lines().find(|line| line.contains("logic queue order") && !line.contains("[main]"));
+    Assertion::UniqueOffsets.check(gap.is_none(), || format!("a consume queue has a gap: {}", gap.unwrap_or_default()))
 }
 
 /// Renders the cluster and creates its namespace.

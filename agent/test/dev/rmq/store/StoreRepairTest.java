@@ -1,0 +1,181 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
+
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.junit.After;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Runs a replica's real store, and compares its queues with a list of the replicated messages. */
+public class StoreRepairTest {
+    private static final int QUEUES = 3;
+
+    @Rule public final TemporaryFolder root = new TemporaryFolder();
+
+    private final List<MessageExt> log = new ArrayList<>();
+    private DefaultMessageStore store;
+    private boolean repairs = true;
+
+    @After
+    public void stop() {
+        store.shutdown();
+    }
+
+    @Test(timeout = 300_000)
+    public void queuesMatchTheLogAfterRandomRestartsAndTruncations() throws Exception {
+        Random random = new Random(1);
+        start();
+        for (int round = 0; round < 8; round++) {
+            replicate(random.nextInt(QUEUES));
+            confirm();
+            int tail = 1 + random.nextInt(12);
+            for (int i = 0; i < tail; i++) {
+                replicate(random.nextInt(QUEUES));
+            }
+
+            if (random.nextBoolean()) {
+                confirm();
+                truncate(log.size() - 1 - random.nextInt(tail));
+                replicate(0);
+                replicate(0);
+            }
+            restart();
+
+            confirm();
+            assertEquals("round " + round, expectedQueues(), storedQueues());
+        }
+    }
+
+    @Test(timeout = 60_000)
+    public void rocketMqSkipsTheFirstUnconfirmedMessage() throws Exception {
+        repairs = false;
+        start();
+        replicate(0);
+        confirm();
+        replicate(0);
+        replicate(0);
+
+        restart();
+
+        confirm();
+        assertNotEquals(expectedQueues(), storedQueues());
+    }
+
+    @Test(timeout = 60_000)
+    public void rocketMqReadsTruncatedEntriesAgain() throws Exception {
+        repairs = false;
+        start();
+        for (int queueId : Arrays.asList(0, 1, 1)) {
+            replicate(queueId);
+        }
+        confirm();
+        truncate(2);
+        replicate(0);
+        replicate(0);
+        confirm();
+
+        restart();
+
+        assertNotEquals(expectedQueues(), storedQueues());
+    }
+
+    private void start() throws Exception {
+        MessageStoreConfig config = new MessageStoreConfig();
+        config.setStorePathRootDir(root.getRoot().getPath());
+        config.setStorePathEpochFile(root.getRoot() + "/epochs");
+        config.setMappedFileSizeCommitLog(1 << 20);
+        config.setMappedFileSizeConsumeQueue(100);
+        config.setMaxHashSlotNum(100);
+        config.setMaxIndexNum(1000);
+        config.setHaListenPort(0);
+        config.setBrokerRole(BrokerRole.SLAVE);
+        BrokerConfig broker = new BrokerConfig();
+        broker.setEnableControllerMode(true);
+
+        store = new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
+        assertTrue(store.load());
+        if (repairs) {
+            StoreRepair.flushAfterKill(config.getStorePathRootDir());
+            new StoreRepair(store).dropUnconfirmedEntries();
+        }
+        store.start();
+    }
+
+    private void restart() throws Exception {
+        store.shutdown();
+        start();
+    }
+
+    private void replicate(int queueId) throws Exception {
+        MessageExt message = new MessageExt();
+        message.setTopic("orders");
+        message.setBody(new byte[0]);
+        message.setQueueId(queueId);
+        message.setQueueOffset(expectedQueues().get(queueId).size());
+        message.setCommitLogOffset(store.getMaxPhyOffset());
+        message.setStoreTimestamp(System.currentTimeMillis());
+        message.setBornHost(new InetSocketAddress("127.0.0.1", 1));
+        message.setStoreHost(message.getBornHost());
+
+        byte[] bytes = MessageDecoder.encode(message, false);
+        assertTrue(store.appendToCommitLog(message.getCommitLogOffset(), bytes, 0, bytes.length));
+        log.add(message);
+    }
+
+    private void confirm() throws InterruptedException {
+        store.setConfirmOffset(store.getMaxPhyOffset());
+        while (store.dispatchBehindBytes() > 0) {
+            Thread.sleep(5);
+        }
+    }
+
+    private void truncate(int kept) throws Exception {
+        long previousEnd = store.getMaxPhyOffset();
+        assertTrue(store.truncateFiles(log.get(kept).getCommitLogOffset()));
+        log.subList(kept, log.size()).clear();
+        if (repairs) {
+            new StoreRepair(store).afterTruncation(previousEnd);
+        }
+    }
+
+    private List<List<Long>> expectedQueues() {
+        List<List<Long>> queues = new ArrayList<>();
+        for (int queueId = 0; queueId < QUEUES; queueId++) {
+            queues.add(new ArrayList<>());
+        }
+        for (MessageExt message : log) {
+            queues.get(message.getQueueId()).add(message.getCommitLogOffset());
+        }
+        return queues;
+    }
+
+    private List<List<Long>> storedQueues() {
+        List<List<Long>> queues = new ArrayList<>();
+        for (int queueId = 0; queueId < QUEUES; queueId++) {
+            ConsumeQueueInterface queue = store.findConsumeQueue("orders", queueId);
+            List<Long> offsets = new ArrayList<>();
+            for (long index = 0; index < queue.getMaxOffsetInQueue(); index++) {
+                offsets.add(queue.get(index).getPos());
+            }
+            queues.add(offsets);
+        }
+        return queues;
+    }
+}
