@@ -5,6 +5,7 @@ const MAX_COUNTED_INTERVAL_MS: u64 = 10_000;
 
 /// The waiting times of one topic's consumer. Times are Unix milliseconds, in the order of the events.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_field_names, reason = "the suffix is the unit")]
 pub(super) struct Stalls {
     /// The time up to which the present stall is counted, if a message has waited since the last delivery.
     counted_until_ms: Option<u64>,
