@@ -106,6 +106,10 @@ final class ProxyInternals {
         return true;
     }
 
+    static Class<?> protocolClass(String name) throws ClassNotFoundException {
+        return ClassLoader.getSystemClassLoader().loadClass("apache.rocketmq.v2." + name);
+    }
+
     static Class<?> load(String name) throws ClassNotFoundException {
         return Class.forName(PROXY_PACKAGE + name, true, ClassLoader.getSystemClassLoader());
     }

@@ -2,6 +2,7 @@ package dev.rmq.agent;
 
 import static dev.rmq.agent.ProxyInternals.call;
 import static dev.rmq.agent.ProxyInternals.load;
+import static dev.rmq.agent.ProxyInternals.protocolClass;
 import static dev.rmq.agent.ProxyInternals.read;
 
 import java.lang.reflect.Field;
@@ -71,6 +72,7 @@ final class UnknownConsumers implements InvocationHandler {
         }
         ProxyInternals.wrap(
                 application, target, new UnknownConsumers(target.get(application), pod));
+        ProxyInternals.wrap(application, target, new LostReceipts(target.get(application)));
     }
 
     @Override
@@ -165,9 +167,5 @@ final class UnknownConsumers implements InvocationHandler {
         if (now - next >= 0 && nextLogTime.compareAndSet(next, now + LOG_INTERVAL_NS)) {
             pod.log("cannot serve a gRPC consumer until it resends its settings: " + cause);
         }
-    }
-
-    private static Class<?> protocolClass(String name) throws ClassNotFoundException {
-        return ClassLoader.getSystemClassLoader().loadClass("apache.rocketmq.v2." + name);
     }
 }

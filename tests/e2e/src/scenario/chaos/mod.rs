@@ -71,7 +71,8 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
 
     // The history also helps to explain a cluster that has not recovered.
     let verified = applications.verify(DELIVERY_TIMEOUT, measured).map(drop);
-    combine_checks([injected, verified, check_consume_queues(&release), ensure_no_spinning(&release, measured)])?;
+    let logs = combine_checks([check_consume_queues(&release), check_receipts(&release)]);
+    combine_checks([injected, verified, logs, ensure_no_spinning(&release, measured)])?;
     harness.delete_release(&release)?;
     harness.testbed.restore_nodes()
 }
@@ -83,6 +84,12 @@ fn check_consume_queues(release: &Release) -> Result<()> {
     let log = release.pod_logs("rocketmq-broker");
     let gap = log.lines().find(|line| line.contains("logic queue order") && !line.contains("[main]"));
     Assertion::UniqueOffsets.check(gap.is_none(), || format!("a consume queue has a gap: {}", gap.unwrap_or_default()))
+}
+
+/// Each handle that a proxy cannot parse blocks one thread of a Python consumer. Only twenty of them cause a stall.
+fn check_receipts(release: &Release) -> Result<()> {
+    let count = release.pod_logs("rocketmq-proxy").matches("Parse failed, dataList size").count();
+    Assertion::Stall.check(count == 0, || format!("the proxies failed to parse {count} receipt handles"))
 }
 
 /// Renders the cluster and creates its namespace.
