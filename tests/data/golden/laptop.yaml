@@ -571,7 +571,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: acbc0514a421fb430c3c5bf4cdc9cce1265db0209a2bcdebb2dc01de67c0f1c4
+  # SHA-256: "3814737d6577707a8d933d7b51383d561e4c4c0a9d1d489b076d6f2cef57c4e9"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -1,13 +1,17 @@
 //! Runs the tests in `agent/test`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Result, ensure};
 use common::process;
 
+use crate::compile;
 use crate::project::{self, ScratchDir};
-use crate::{compile, tools};
+use crate::tools::{self, Tool};
+
+/// This test reproduces a defect that the oldest RocketMQ does not have.
+const STORE_TEST: &str = "dev.rmq.store.StoreRepairTest";
 
 const STORE_OPTIONS: &str = "--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED \
     --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED";
@@ -21,12 +25,21 @@ pub fn run(args: &[&str]) -> Result<()> {
     let output = ScratchDir::new("test")?;
     compile::compile_tests(&files, output.path())?;
 
-    let mut class_path = tools::test_class_path()?;
-    class_path.push(output.path().to_owned());
+    let (newer, oldest): (Vec<_>, Vec<_>) = classes.into_iter().partition(|class| class == STORE_TEST);
+    run_classes(&oldest, &tools::ROCKETMQ, &properties, output.path())?;
+    run_classes(&newer, &tools::DEFAULT_ROCKETMQ, &properties, output.path())
+}
+
+fn run_classes(classes: &[String], rocketmq: &Tool, properties: &[&str], output: &Path) -> Result<()> {
+    if classes.is_empty() {
+        return Ok(());
+    }
+
+    let class_path = [tools::JUNIT.fetch_jars()?, rocketmq.fetch_jars()?, vec![output.to_owned()]].concat();
     let mut java = Command::new("java");
     java.arg("-ea").args(properties).arg(format!("-Drmq.agent.sources={}", project::agent_path("src").display()));
     // RocketMQ's classes write logs below the home directory.
-    java.arg(format!("-Duser.home={}", output.path().display()));
+    java.arg(format!("-Duser.home={}", output.display()));
     // RocketMQ's store unmaps its files through the JDK's internals. Java 8 ignores this variable.
     java.env("JDK_JAVA_OPTIONS", STORE_OPTIONS);
     java.arg("-cp").arg(std::env::join_paths(class_path)?).current_dir(process::project_root());

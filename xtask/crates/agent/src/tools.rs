@@ -29,6 +29,9 @@ pub const JUNIT: Tool = Tool { group: "junit", artifact: "junit", version: "4.13
 /// The oldest RocketMQ that loads the ACL provider. The provider is compiled against it, and contains none of it.
 pub const ROCKETMQ: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-broker", version: "5.3.0" };
 
+/// The version that clusters run by default.
+pub const DEFAULT_ROCKETMQ: Tool = Tool { version: "5.5.0", ..ROCKETMQ };
+
 /// The gRPC client library, against which `javac` lints its end-to-end test client.
 pub const GRPC_CLIENT: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-client-java", version: "5.1.0" };
 
