@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 use std::thread::sleep;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
 use anyhow::{Context, Result};
 use nix::unistd::Pid;
@@ -86,8 +86,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut all_series = list_series(&release)?;
     let time = Duration::from_mins(harness.inputs.minutes.unwrap_or(45));
     let start_ms = unix_millis(SystemTime::now())?;
-    for _ in 0..SAMPLES {
-        sleep(time / SAMPLES);
+    let start = Instant::now();
+    for sample in 1..=SAMPLES {
+        sleep((time * sample / SAMPLES).saturating_sub(start.elapsed()));
         for series in &mut all_series {
             series.samples.push((series.measure.read)(&release, series.process).context(series.server.clone())?);
         }
@@ -137,6 +138,9 @@ fn has_grown(samples: &[u64], tolerance: u64) -> bool {
 fn live_heap(release: &Release, process: Pid) -> Result<u64> {
     let mut jcmd = Command::new(release.testbed.tools.java_home.join("bin/jcmd"));
     let histogram = String::from_utf8(capture_stdout(jcmd.args([&process.to_string(), "GC.class_histogram"]))?)?;
+    // The JVMs of a Pod share /tmp, and each has PID 1. A remaining socket would answer for the next JVM.
+    fs::remove_file(format!("/proc/{process}/root/tmp/.java_pid1")).context("cannot remove the socket of jcmd")?;
+
     let total = histogram.lines().rfind(|line| line.starts_with("Total")).and_then(|line| line.split(' ').next_back());
     Ok(total.context("the histogram has no total")?.parse::<u64>()? / 1024)
 }

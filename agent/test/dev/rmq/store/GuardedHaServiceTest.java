@@ -1,0 +1,77 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertEquals;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyRemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.util.Collections;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+
+public class GuardedHaServiceTest {
+    @Rule public final TemporaryFolder root = new TemporaryFolder();
+
+    @Test(timeout = 120_000)
+    public void reportsDoNotQueueUpWhileTheControllersAreUnreachable() throws Exception {
+        GuardedHaService service = create();
+        Semaphore started = new Semaphore(0);
+        Semaphore answers = new Semaphore(0);
+        AtomicInteger reports = new AtomicInteger();
+        service.registerSyncStateSetChangedListener(
+                proposal -> {
+                    reports.incrementAndGet();
+                    started.release();
+                    answers.acquireUninterruptibly();
+                });
+
+        service.notifySyncStateSetChanged(Collections.singleton(2L));
+        service.maybeExpandInSyncStateSet(2L, 0);
+        started.acquire();
+        for (int acknowledgements = 0; acknowledgements < 1000; acknowledgements++) {
+            service.maybeExpandInSyncStateSet(2L, 0);
+        }
+
+        answers.release(2000);
+        ExecutorService queue =
+                (ExecutorService)
+                        ReplicationGuard.field(AutoSwitchHAService.class, "executorService")
+                                .get(service);
+        queue.submit(queue::shutdown).get();
+        assertEquals(2, reports.get());
+    }
+
+    private GuardedHaService create() throws Exception {
+        MessageStoreConfig config = new MessageStoreConfig();
+        config.setStorePathRootDir(root.getRoot().getPath());
+        BrokerConfig settings = new BrokerConfig();
+        NettyServerConfig netty = new NettyServerConfig();
+        RemotingServer server = new NettyRemotingServer(netty);
+        server.registerDefaultProcessor(null, null);
+        BrokerController broker =
+                new BrokerController(settings, netty, new NettyClientConfig(), config) {
+                    @Override
+                    public RemotingServer getRemotingServer() {
+                        return server;
+                    }
+                };
+
+        DefaultMessageStore store =
+                new DefaultMessageStore(config, null, null, settings, new ConcurrentHashMap<>());
+        GuardedHaService service = new GuardedHaService(broker, store);
+        service.setLocalBrokerId(1L);
+        return service;
+    }
+}
