@@ -49,9 +49,9 @@ pub(super) struct BrokerCpu {
 }
 
 impl BrokerCpu {
-    /// Returns true if a thread uses half of a core, which none needs in a broker without clients.
+    /// Without clients, no thread needs a twentieth of a core. On a busy machine, a spinning one gets far less than one.
     pub(super) fn is_spinning(&self) -> bool {
-        self.thread >= 0.5
+        self.thread >= 0.2
     }
 }
 
