@@ -55,6 +55,10 @@ impl History {
             for ordinal in 0..pods {
                 let pod = format!("rocketmq-{container}-{ordinal}");
                 let labels = format!(r#"job="{job}", container="{container}", pod="{pod}", ready="true""#);
+                if container == "proxy" {
+                    let agent = format!(r#"rocketmq_proxy_up{{{labels}, rmq_agent_complete="true"}}"#);
+                    series.push(self.series(&agent, 0, |_| "1".to_owned()));
+                }
                 if container != "broker" {
                     series.push(self.series(&format!("up{{{labels}}}"), 0, |_| "1".to_owned()));
                     continue;
