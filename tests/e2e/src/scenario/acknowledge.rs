@@ -43,6 +43,9 @@ const CASES: [Case; 4] = [
 
 const OUTAGE: Duration = Duration::from_secs(15);
 
+/// A leader without a quorum steps down. Its last transaction check can then spin for a minute, as docs/modes.md says.
+const LAST_CHECK_TIME: Duration = Duration::from_mins(1);
+
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut checks = Vec::new();
     for case in &CASES {
@@ -71,7 +74,7 @@ fn check(harness: &mut Harness, case: &Case, measured: &mut Measurements) -> Res
     let written = applications.history.topics_written_during(&(start_ms..unix_millis(SystemTime::now())?))?;
 
     drop(applications);
-    sleep(Duration::from_secs(5));
+    sleep(if case.settings.contains("dledger") { LAST_CHECK_TIME } else { Duration::from_secs(5) });
     let cpu = processes::measure_broker_cpu(&release, Duration::from_secs(5))?;
     let result =
         format!("{}: acknowledged {written:?}; {} uses {:.2} cores", case.settings, cpu.thread_name, cpu.thread);
