@@ -71,8 +71,13 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
 
     // The history also helps to explain a cluster that has not recovered.
     let verified = applications.verify(DELIVERY_TIMEOUT, measured).map(drop);
-    let logs = combine_checks([check_consume_queues(&release), check_receipts(&release)]);
-    combine_checks([injected, verified, logs, ensure_no_spinning(&release, measured)])?;
+    combine_checks([
+        injected,
+        verified,
+        check_consume_queues(&release),
+        check_receipts(&release),
+        ensure_no_spinning(&release, measured),
+    ])?;
     harness.delete_release(&release)?;
     harness.testbed.restore_nodes()
 }
