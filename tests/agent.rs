@@ -109,7 +109,7 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
     // The base64 text of the JAR is wrapped, so no line is very long.
     assert!(object.text.lines().all(|line| line.len() < 160));
     // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
-    assert!(config_map.to_string().len() < 230_000);
+    assert!(config_map.to_string().len() < 250_000);
 }
 
 #[test]
@@ -247,5 +247,47 @@ fn topics_job_heap_fits_its_memory_limit() {
         let pod = pod_spec(&expect_manifests(report).objects, "rocketmq-topics");
         let heaps = list_items(&pod["containers"][0], "env").filter(|variable| variable["name"] == "RMQ_AGENT_HEAP");
         assert_eq!(heaps.map(|variable| &variable["value"]).collect::<Vec<_>>(), [heap], "{job}");
+    }
+}
+
+#[test]
+fn a_rebuild_adds_only_a_last_init_container_to_its_group() {
+    let values = "acl: {enabled: true, adminSecret: admin}\nbroker:\n  groups: 2\n  initContainers: [{name: restore, image: 'tools:1'}]\n";
+    let plain = render_valid(values).objects;
+    let rebuilt =
+        render_valid(&format!("{values}  rebuild: [{{from: rocketmq-broker-g1-2, id: 2027-01-04}}]\n")).objects;
+    assert_mounts_resolve(&rebuilt);
+
+    assert_eq!(plain.len(), rebuilt.len());
+    for (before, after) in plain.iter().zip(&rebuilt) {
+        let mut object = to_json(after);
+        if (after.kind, after.name.as_str()) == ("StatefulSet", "rocketmq-broker-g1") {
+            let container = object["spec"]["template"]["spec"]["initContainers"].as_array_mut().unwrap().pop().unwrap();
+            let variables: Vec<&str> =
+                list_items(&container, "env").filter_map(|item| item["value"].as_str()).collect();
+            assert_eq!(variables, ["rocketmq-broker-g1-2", "2027-01-04", "PVC store-$(POD_NAME)"]);
+        }
+        assert_eq!(object, to_json(before));
+    }
+}
+
+#[test]
+fn a_rebuild_that_cannot_work_is_an_error() {
+    let entry = "rebuild: [{from: rocketmq-broker-0, id: a}]";
+    for (values, expected) in [
+        (format!("mode: replicated\nbroker: {{{entry}}}"), "conflicts with `mode`"),
+        (format!("agent: {{enabled: false}}\nbroker: {{{entry}}}"), "conflicts with `agent.enabled`"),
+        (format!("version: 5.4.0\nbroker: {{{entry}}}"), "tested only with"),
+        (format!("broker: {{{entry}, persistence: {{type: emptyDir}}}}"), "deletes an `emptyDir` store"),
+        (format!("broker: {{{entry}, sidecars: [{{name: rebuild, image: 'a:1'}}]}}"), "reserved"),
+        ("broker: {rebuild: [{from: rocketmq-broker-3, id: a}]}".to_owned(), "no broker Pod"),
+        ("broker: {rebuild: [{from: rocketmq-controller-0, id: a}]}".to_owned(), "no broker Pod"),
+        ("broker: {rebuild: [{from: rocketmq-broker-0, id: ../a}]}".to_owned(), "a valid name for a rebuild"),
+        ("broker: {rebuild: [{from: rocketmq-broker-0}]}".to_owned(), "id"),
+        (format!("broker: {{{}, {{from: rocketmq-broker-1, id: b}}]}}", entry.trim_end_matches(']')), "two entries"),
+    ] {
+        let outcome = render(&values);
+        let is_reported = outcome.diagnostics.iter().any(|finding| finding.message.contains(expected));
+        assert!(outcome.value.is_none() && is_reported, "{values}: {:?}", outcome.diagnostics);
     }
 }

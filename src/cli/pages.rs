@@ -37,9 +37,10 @@ pub(crate) fn runbook(alert: &str, language: Language) -> Option<String> {
     let (title, rest) =
         sections.filter_map(|section| section.split_once('\n')).find(|(title, _)| title.eq_ignore_ascii_case(alert))?;
     let steps = rest.split("\n## ").next()?.trim();
+    let steps: Vec<&str> = steps.lines().filter(|line| !line.starts_with("<!--")).collect();
+    let text = format!("{title}\n\n{conventions}\n\n{}\n", steps.join("\n"));
     // A link is relative to the page, which a reader at a terminal does not see.
-    let steps = steps.replace("](", language.pick("](docs/", "](docs/zh/"));
-    Some(format!("{title}\n\n{conventions}\n\n{steps}\n"))
+    Some(text.replace("](", language.pick("](docs/", "](docs/zh/")))
 }
 
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.
@@ -65,7 +66,7 @@ mod tests {
             for language in [Language::English, Language::Chinese] {
                 let text = runbook(&alert.to_lowercase(), language).unwrap_or_default();
                 assert!(text.starts_with(alert) && text.contains("PVC") && !text.contains("\n#"), "{alert}: {text}");
-                assert!(!text.contains("Grafana") && !text.contains("/#"), "{alert}: {text}");
+                assert!(!["Grafana", "/#", "<!--"].iter().any(|part| text.contains(part)), "{alert}: {text}");
                 for other in text.split("`rmq explain R").skip(1).filter_map(|rest| rest.split('`').next()) {
                     let other = format!("R{other}");
                     assert!(runbook(&other, language).or_else(|| documentation(&other, language)).is_some(), "{other}");

@@ -26,6 +26,8 @@ pub(crate) const STORE_DIR: &str = "/home/rocketmq/store";
 
 /// The default name of the agent's volume.
 pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
+/// The init container of `broker.rebuild`.
+pub(crate) const REBUILD_CONTAINER: &str = "rebuild";
 /// The volume with the toolbox's scripts.
 pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 

@@ -59,6 +59,11 @@ impl Version {
         (Self::new(5, 5, 0)..=Self::new(5, 5, 1)).contains(&self)
     }
 
+    /// Returns true for the versions on which the end-to-end tests run `broker.rebuild`.
+    pub(crate) fn is_tested_with_rebuild(self) -> bool {
+        (Self::new(5, 5, 0)..=Self::new(5, 5, 1)).contains(&self)
+    }
+
     /// Returns true if a broker can load `RocksDB`. RocketMQ ships the `RocksDB` jar from 5.1.4 on.
     pub(crate) fn has_rocksdb(self) -> bool {
         self >= Self::new(5, 1, 4)

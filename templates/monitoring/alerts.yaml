@@ -168,11 +168,22 @@
   summaryZh: ACL 同步未就绪：新增的用户可能被拒绝，已移除的用户可能仍有权限。
   command: kubectl -n ${namespace} logs --tail=50 deploy/${syncDeployment}
 
+# Without a quorum, one failed replica blocks all sends to its group.
+- name: RocketMQControllerMissing
+  severity: critical
+  for: 2m
+  query: |-
+    (count(up{${job}, container="${controllerContainer}"} == 1) or vector(0)) < ${controllerQuorum}
+    and on () ${enoughScrapes}
+  summary: "The controllers have no quorum, with {{ $value }} of ${controllers} up: sends stop if any broker fails."
+  summaryZh: ${controllers} 个控制器中只有 {{ $value }} 个在线，已失去多数派：任一 Broker 故障都会导致发送中断。
+  command: ${diagnosisCommand}
+
 - name: RocketMQControllerMissing
   severity: warning
   for: 10m
   query: |-
-    (count(up{${job}, container="${controllerContainer}"} == 1) or vector(0)) < ${controllers}
+    (count(up{${job}, container="${controllerContainer}"} == 1) or vector(0)) < ${allControllers}
     and on () ${enoughScrapes}
   summary: "Only {{ $value }} of ${controllers} controllers are up: without a quorum, no new master can be elected."
   summaryZh: ${controllers} 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。

@@ -59,7 +59,11 @@ fn inexpressible_permissions_are_narrowed_with_a_warning() {
         ("defaultGroupPerm: SUB, groupPerms: [g=DENY]", "", "`shop` (groupPerms: g=DENY)"),
         ("defaultGroupPerm: SUB, topicPerms: ['%RETRY%g=DENY']", "", "`shop` (groupPerms: g=DENY)"),
         ("defaultTopicPerm: SUB, topicPerms: ['%DLQ%g=DENY']", "", "`shop` (topicPerms: %DLQ%g=DENY)"),
-        ("topicPerms: ['%DLQ%g=SUB']", "", "resource names are not valid in values: `shop` (topicPerms: %DLQ%g=SUB)"),
+        (
+            "topicPerms: ['%DLQ%g=SUB', 'a|b=SUB']",
+            "topic:%DLQ%g=sub",
+            "not valid in values: `shop` (topicPerms: a|b=SUB)",
+        ),
         ("defaultTopicPerm: SUB, topicPerms: [a=ANY]", "", "grant no access: `shop` (topicPerms: a, 0:3)"),
         ("defaultTopicPerm: \"SUB\\_\"", "", "grant no access: `shop` (defaultTopicPerm, 0:3)"),
         ("topicPerms: ['*=PUB']", "", "do not support wildcards: `shop`"),

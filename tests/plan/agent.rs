@@ -112,3 +112,19 @@ fn edits_that_break_the_agent_are_reported_as_unassessed() {
         assert!(!assess(&old, &apply_replacements(&old, &[edit])).not_assessed.is_empty(), "{edit:?}");
     }
 }
+
+#[test]
+fn a_rebuild_names_its_survivor_and_its_removal_warns_of_old_volumes() {
+    let plain = render("{}");
+    let [first, second] = [(2, "first"), (0, "second")]
+        .map(|(pod, id)| render(&format!("broker: {{rebuild: [{{from: rocketmq-broker-{pod}, id: {id}}}]}}")));
+    for old in [&plain, &first] {
+        let assessment = assess(old, &second);
+        let printed = plan_text(&assessment);
+        assert_eq!(worst_severity(&assessment), Some(Severity::Unread), "{printed}");
+        assert!(assessment.not_assessed.is_empty() && printed.contains("`rocketmq-broker-0`"), "{printed}");
+    }
+
+    let printed = plan_text(&assess(&first, &plain));
+    assert!(printed.contains("until every old volume"), "{printed}");
+}

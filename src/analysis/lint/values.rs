@@ -8,6 +8,7 @@ use crate::cluster::{self, Cluster, RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, msg};
 use crate::render::{self, Rendered, patch};
+use crate::values::schema::format;
 use crate::values::{self, Input};
 use crate::yaml::{Node, Value};
 
@@ -39,8 +40,8 @@ fn cluster_with_all_findings(sources: &Sources, inputs: &[Input], release: &Requ
 ///
 /// `tree` is the parsed `input`, used to locate findings in the values.
 pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) -> Diagnostics {
-    let Report { value, diagnostics: mut findings } =
-        cluster_with_all_findings(sources, &[input], &RequestedRelease::default());
+    let release = RequestedRelease { name: tree.and_then(implied_release_name), ..RequestedRelease::default() };
+    let Report { value, diagnostics: mut findings } = cluster_with_all_findings(sources, &[input], &release);
     let Some(cluster) = value else { return findings };
     let Some(objects) = render::render_selected(&cluster, &[]).take(&mut findings) else { return findings };
     let patched = RenderedFindings::new(&objects);
@@ -67,6 +68,13 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         }
     }
     findings
+}
+
+/// `lint` is given no release name, but the Pod in `broker.rebuild` starts with it.
+fn implied_release_name(values: &Node) -> Option<String> {
+    let pod = values.get_path(&["broker", "rebuild"])?.as_sequence()?.first()?.get("from")?.as_str()?;
+    let (name, _) = pod.rsplit_once("-broker-")?;
+    Some(name.to_owned()).filter(|name| format::NAMESPACE.accepts(name))
 }
 
 /// Lints the cluster as rendered without its patches. Returns `None` if it has no patches or fails to render.

@@ -27,6 +27,7 @@ mod live;
 mod objects;
 mod outage;
 mod outcome;
+mod rebuild;
 mod rejection;
 mod related;
 mod retention;

@@ -11,6 +11,7 @@ mod conflicts;
 mod controllers;
 mod images;
 mod platform;
+mod rebuild;
 mod release;
 mod reserved;
 mod selectors;
@@ -176,7 +177,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         image,
         external,
     };
-    *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster);
+    *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster, &mut diagnostics);
     conflicts::check(&input, &cluster, &mut diagnostics);
     platform::check(&input, &cluster, &mut diagnostics);
     selectors::check_empty_labels(&input, &mut diagnostics);
@@ -190,7 +191,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     Report::ok(cluster).prepend(diagnostics)
 }
 
-fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Resolved {
+fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) -> values::Resolved {
     let Values { agent, broker, namesrv, controller, proxy, init_resources, .. } = input.values;
     let config = |field, settings| {
         brokers::config_entries(input, field, settings)
@@ -207,6 +208,7 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster) -> values::Reso
     values::Resolved {
         agent: Some(input.field_fact("agent.enabled", agent.clone())),
         forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
+        rebuilds: rebuild::rebuilds(input, cluster, diagnostics),
         namesrv_config: config("namesrv.config", &namesrv.config),
         controller_config: config("controller.config", &controller.config),
         proxy_config: config("proxy.config", &proxy.config),

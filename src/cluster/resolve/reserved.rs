@@ -142,6 +142,8 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
             if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
         let join_container: &[&str] =
             if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
+        let is_rebuilt = names.section == "broker" && !cluster.resolved().rebuilds.is_empty();
+        let rebuild_container: &[&str] = if is_rebuilt { &[naming::REBUILD_CONTAINER] } else { &[] };
         let [ca_env, ca_volume, ca_mount]: [&[&str]; 3] = if cluster.verifies_certificates() {
             [&[naming::CA_VARIABLE], &[naming::CA_VOLUME], &[naming::CA_DIR]]
         } else {
@@ -161,7 +163,7 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
             &["initContainers", "sidecars"],
             "name",
             // `own-name` is the init container that waits until a broker's advertised DNS name resolves.
-            &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join_container],
+            &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join_container, rebuild_container],
         );
     }
     check_store_paths(input, cluster, diagnostics);

@@ -6,6 +6,7 @@ use super::{ResolveInput, resolve_process};
 use crate::cluster::{Cluster, Image, Role, Topics};
 use crate::diagnostic::{Diagnostics, Message, code, msg, nearest};
 use crate::values::Topic;
+use crate::values::schema::format;
 
 /// Resolves the Job that creates topics and consumer groups; `None` if the values declare neither.
 pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
@@ -65,6 +66,7 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
     let is_known = |name: &str| {
         name.is_empty()
             || name.ends_with('*')
+            || name.starts_with(format::DEAD_LETTER_PREFIX)
             || trace_topic == Some(name)
             || topics.iter().any(|topic| topic.name == name)
     };

@@ -94,8 +94,9 @@ impl ResourceKind<'_> {
         warnings: &mut Warnings,
     ) -> Vec<Value> {
         let (everywhere, mut rules) = (resources.allowed_everywhere(), Vec::new());
+        let name_format = if self.values_key == "topic" { &format::TOPIC_RESOURCE } else { &format::RESOURCE };
         for (name, actions) in &resources.by_name {
-            if !name.is_empty() && format::RESOURCE.accepts(name) {
+            if !name.is_empty() && name_format.accepts(name) {
                 rules.extend(self.build_rule(name, *actions));
             } else if self.grants_more_than(*actions, everywhere) {
                 warnings.add_with_detail(Reason::InvalidRuleName, account, &self.format_old_rule(name, *actions));

@@ -113,9 +113,13 @@ impl Variables {
             self.set("syncContainer", &SYNC_COMPONENT);
             self.set("syncDeployment", &naming::acl_sync(&cluster.release.name));
         }
-        if let Some(controllers) = &cluster.controllers {
+        if let Some(controllers) = cluster.controllers.as_ref().filter(|_| cluster.version.has_controller_metrics()) {
             let role = if cluster.has_embedded_controllers() { Role::NameServer } else { Role::Controller };
             self.set("controllers", &*controllers.replicas);
+            self.set("controllerQuorum", &(*controllers.replicas / 2 + 1));
+            if *controllers.replicas > 2 {
+                self.set("allControllers", &*controllers.replicas);
+            }
             self.set("controllerContainer", &role.label());
         }
     }

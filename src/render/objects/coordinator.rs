@@ -21,20 +21,6 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     ];
     let enabled_tasks: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| *is_enabled).map(|(_, name)| *name).collect();
 
-    // Mount the config file that the broker started with. The agent in the broker's JVM reads the same file.
-    let startup_config = mapping([
-        ("name", "config".into()),
-        ("mountPath", "/run/broker.conf".into()),
-        ("subPathExpr", "$(POD_NAME).conf".into()),
-        ("readOnly", true.into()),
-    ]);
-    let mounts = [read_only_mount("config", CONFIG_DIR)]
-        .into_iter()
-        .chain(cluster.mounts_startup_config().then_some(startup_config))
-        .chain([store::Store::of_brokers(cluster, group).mount(), writable_mount("tmp", "/tmp")])
-        .chain(credentials::mount(cluster, Role::Broker))
-        .chain([agent::mount(cluster, Role::Broker)])
-        .chain(tls::ca_mount(cluster));
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
@@ -55,7 +41,26 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
             &cluster.resolved().coordinator_resources.requests,
             &cluster.resolved().coordinator_resources.limits,
         ]),
-        mounts: mounts.collect(),
+        mounts: mounts(cluster, group),
     };
     Some(helper_container(cluster, container))
+}
+
+/// Returns the mounts of an agent command that runs beside a broker, and uses its config and its store.
+pub(super) fn mounts(cluster: &Cluster, group: &BrokerGroup) -> Vec<yaml::Value> {
+    // Mount the config file that the broker started with. The agent in the broker's JVM reads the same file.
+    let startup_config = mapping([
+        ("name", "config".into()),
+        ("mountPath", "/run/broker.conf".into()),
+        ("subPathExpr", "$(POD_NAME).conf".into()),
+        ("readOnly", true.into()),
+    ]);
+    [read_only_mount("config", CONFIG_DIR)]
+        .into_iter()
+        .chain(cluster.mounts_startup_config().then_some(startup_config))
+        .chain([store::Store::of_brokers(cluster, group).mount(), writable_mount("tmp", "/tmp")])
+        .chain(credentials::mount(cluster, Role::Broker))
+        .chain([agent::mount(cluster, Role::Broker)])
+        .chain(tls::ca_mount(cluster))
+        .collect()
 }

@@ -22,6 +22,7 @@ mod pod;
 mod policies;
 mod probe;
 mod proxies;
+mod rebuild;
 mod resources;
 mod routes;
 mod smoke_test;

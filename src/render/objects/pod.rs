@@ -78,6 +78,9 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
         credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(metrics::init_container(cluster, settings.process));
+    let init_containers = init_containers.chain(yaml_values(&workload.init_containers));
+    // The rebuild comes last, because a user's init container can restore the store.
+    let init_containers = init_containers.chain(super::rebuild::init_container(cluster, settings.component));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));
     let volumes =
         volumes.chain(joined::volume(cluster, settings.process.role)).chain(yaml_values(&workload.extra_volumes));
@@ -106,7 +109,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
-        init_containers => subtree(sequence(init_containers.chain(yaml_values(&workload.init_containers)))),
+        init_containers => subtree(sequence(init_containers)),
         sidecars => list_subtree(&workload.sidecars),
         extra_volumes => subtree(sequence(volumes)),
     }
@@ -222,6 +225,13 @@ impl Env {
     pub(super) fn set_default(self, name: &str, value: &str, extra_env: &[Node]) -> Self {
         let is_defined = extra_env.iter().any(|variable| variable.get("name").and_then(Node::as_str) == Some(name));
         if is_defined { self } else { self.set(name, value) }
+    }
+
+    /// Sets a variable to `prefix` and the value of `POD_NAME`, which must already be set.
+    pub(super) fn set_before_pod_name(mut self, name: &str, prefix: &str) -> Self {
+        let value = format!("{}$(POD_NAME)", escape_dollars(prefix));
+        self.0.push(mapping([("name", name.into()), ("value", value.into())]));
+        self
     }
 
     /// Sets a variable from a field of the Pod (downward API).

@@ -89,10 +89,10 @@ section! {
 section! {
     /// A permission of an ACL user on one topic or consumer group. A rule sets either `topic` or `group`, not both.
     AccessRule;
-    "topic" topic: String = Kind::optional_text(&format::RESOURCE),
-        "The topic that the rule applies to, or `*` for all. A prefix such as `pay*` requires `acl.sync: update` or \
-         `prune`.",
-        "主题名；`*` 表示全部。`pay*` 这样的前缀需要 `acl.sync: update` 或 `prune`。";
+    "topic" topic: String = Kind::optional_text(&format::TOPIC_RESOURCE),
+        "The topic that the rule applies to, `%DLQ%GROUP` for a consumer group's dead letters, or `*` for all. A \
+         prefix such as `pay*` requires `acl.sync: update` or `prune`.",
+        "主题名；`%DLQ%GROUP` 表示某个消费组的死信，`*` 表示全部。`pay*` 这样的前缀需要 `acl.sync: update` 或 `prune`。";
     "group" group: String = Kind::optional_text(&format::RESOURCE),
         "The consumer group that the rule applies to, a prefix, or `*` for all. Set either `topic` or `group`.",
         "消费组名或前缀；`*` 表示全部。每条规则只写主题或消费组之一。";

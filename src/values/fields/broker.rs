@@ -67,6 +67,38 @@ section! {
     "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS, COORDINATOR_RESOURCES_FIELD]),
         "A sidecar in each broker Pod that speeds up failover and repairs replication. See docs/coordinator.md.",
         "每个 Broker Pod 中的边车容器，用于加快故障切换并修复复制故障：见 docs/zh/coordinator.md。";
+    + Field::new(
+        "rebuild",
+        Kind::Rows(&[Rebuild::ROW]),
+        "The broker groups to rebuild from one surviving store each, in `controller` mode. Follow \
+         docs/guides/recover.md, and keep an entry until every old volume of its group is deleted.",
+        "在 `controller` 模式下，要从一份幸存的存储重建的 Broker 组。请按 docs/zh/guides/recover.md 操作，\
+         并保留条目，直到该组的旧卷全部删除。",
+    );
+}
+
+/// An entry of `broker.rebuild`.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+pub(crate) struct Rebuild {
+    pub(crate) from: String,
+    pub(crate) id: String,
+}
+
+impl Rebuild {
+    pub(crate) const ROW: &[Field] = &[
+        Field::new(
+            "from",
+            Kind::required_text(&format::POD_NAME),
+            "The broker Pod whose store survives, such as `rocketmq-broker-2`. Its group is rebuilt.",
+            "存储得以保留的 Broker Pod，例如 `rocketmq-broker-2`。重建的是它所在的组。",
+        ),
+        Field::new(
+            "id",
+            Kind::required_text(&format::REBUILD_ID),
+            "A name for this rebuild, such as `incident-42`. Each later rebuild or restore needs a new one.",
+            "本次重建的名称，例如 `incident-42`。以后每次重建或恢复都要换一个新名称。",
+        ),
+    ];
 }
 
 section! {

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Agent, AllowedClient, Autoscaling, Gateway, NamesrvPersistence, ProxyIngress, SyncMode, Workload};
+use super::{
+    Agent, AllowedClient, Autoscaling, Gateway, NamesrvPersistence, ProxyIngress, Rebuild, SyncMode, Workload,
+};
 use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
 use crate::values::StringMap;
@@ -38,6 +40,8 @@ pub struct Resolved {
     pub(crate) agent: Option<Fact<Agent>>,
     /// `broker.rollout.forward`, if it is true.
     pub(crate) forward: Option<Fact<()>>,
+    /// The entry of `broker.rebuild` for each broker group that has one.
+    pub(crate) rebuilds: BTreeMap<u32, Rebuild>,
     pub(crate) namesrv_config: Vec<LocatedSetting>,
     pub(crate) controller_config: Vec<LocatedSetting>,
     pub(crate) proxy_config: Vec<LocatedSetting>,

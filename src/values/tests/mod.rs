@@ -56,6 +56,7 @@ fn the_field_table_matches_the_structs() {
         for (section, key) in [
             ("", "aclSync"),
             ("/acl", "sync"),
+            ("/broker", "rebuild"),
             ("/broker/coordinator", "resources"),
             ("/console", "gateway"),
             ("/external/loadBalancer", "services"),

@@ -666,7 +666,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "3814737d6577707a8d933d7b51383d561e4c4c0a9d1d489b076d6f2cef57c4e9"
+  # SHA-256: f6f3bbe94e10af3c746b05e4dad990579e41635dd30a8fa8fbfcf54f9cb1ad9c
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -2313,6 +2313,20 @@ spec:
         summary_zh: "ACL 同步未就绪：新增的用户可能被拒绝，已移除的用户可能仍有权限。"
         command: "kubectl -n default logs --tail=50 deploy/rocketmq-acl-sync"
         runbook: "rmq explain RocketMQAclSyncUnready"
+    - alert: RocketMQControllerMissing
+      expr: |-
+        (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 2
+        and on () group(sum by (pod, container) (count_over_time(up{job="default/rocketmq"}[150s])) >= 4)
+      for: 2m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "The controllers have no quorum, with {{ $value }} of 3 up: sends stop if any broker fails."
+        summary_zh: "3 个控制器中只有 {{ $value }} 个在线，已失去多数派：任一 Broker 故障都会导致发送中断。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "rmq explain RocketMQControllerMissing"
     - alert: RocketMQControllerMissing
       expr: |-
         (count(up{job="default/rocketmq", container="controller"} == 1) or vector(0)) < 3

@@ -624,7 +624,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "3814737d6577707a8d933d7b51383d561e4c4c0a9d1d489b076d6f2cef57c4e9"
+  # SHA-256: f6f3bbe94e10af3c746b05e4dad990579e41635dd30a8fa8fbfcf54f9cb1ad9c
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

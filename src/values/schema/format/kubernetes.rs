@@ -51,6 +51,13 @@ pub(crate) const NAMESPACE: Format = Format {
     check: |text| require(is_dns_label(text)),
 };
 
+/// The name of a Pod.
+pub(crate) const POD_NAME: Format = Format {
+    expected: "a Pod name",
+    help: "use the name that `kubectl get pods` prints, such as `rocketmq-broker-2`",
+    ..NAME
+};
+
 /// The name of an existing Secret.
 pub const SECRET_NAME: Format = Format {
     expected: "a valid Secret name",

@@ -12,7 +12,9 @@ mod timezone;
 pub(crate) use address::SERVER_ADDRESS;
 pub use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
 pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
-pub(crate) use kubernetes::{ACCESS_MODE, COMMON_LABEL_KEY, MESSAGE_SIZE, NAMESPACE, NAMESPACE_OR_ALL, STORAGE_CLASS};
+pub(crate) use kubernetes::{
+    ACCESS_MODE, COMMON_LABEL_KEY, MESSAGE_SIZE, NAMESPACE, NAMESPACE_OR_ALL, POD_NAME, STORAGE_CLASS,
+};
 pub use kubernetes::{
     ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT, USER_LABEL_KEY,
 };
@@ -21,7 +23,7 @@ pub use rocketmq::{
     ABSOLUTE_PATH, BROKER_NAME, CONFIG_KEY, CONFIG_VALUE, CONSUMER_GROUP, DURATION, GROUP_INDEX, INTERVAL, JVM_OPTION,
     PEER, PORT_RANGE, RESOURCE, TOPIC, USER_NAME, VERSION, seconds,
 };
-pub(crate) use rocketmq::{RELATIVE_PATH, contains_second_option};
+pub(crate) use rocketmq::{DEAD_LETTER_PREFIX, REBUILD_ID, RELATIVE_PATH, TOPIC_RESOURCE, contains_second_option};
 pub use timezone::TIMEZONE;
 
 /// A validation rule for string values, with its description and help text.

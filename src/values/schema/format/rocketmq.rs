@@ -38,6 +38,27 @@ pub const RESOURCE: Format = Format {
     check: |text| require(text.len() <= 127 && text.strip_suffix('*').unwrap_or(text).bytes().all(is_name_char)),
 };
 
+/// The topic of an ACL rule, which can also be a dead-letter topic.
+pub(crate) const TOPIC_RESOURCE: Format = Format {
+    help: "use letters, digits, `-` and `_`, such as `orders` or `%DLQ%billing`; `*` may only come last, as in `pay*`",
+    pattern: Some("^([A-Za-z0-9_-]*[*]?|%DLQ%([A-Za-z0-9_-]+[*]?|[*]))$"),
+    check: |text| match text.strip_prefix(DEAD_LETTER_PREFIX) {
+        Some(group) => require(text.len() <= 127 && !group.is_empty() && RESOURCE.accepts(group)),
+        None => (RESOURCE.check)(text),
+    },
+    ..RESOURCE
+};
+
+/// The start of the name of a consumer group's dead-letter topic.
+pub(crate) const DEAD_LETTER_PREFIX: &str = "%DLQ%";
+
+/// The name of a rebuild, which becomes part of a directory's name.
+pub(crate) const REBUILD_ID: Format = Format {
+    expected: "a valid name for a rebuild",
+    help: "use at most 64 letters, digits, `-`, `_` and `.`, such as `incident-42`",
+    ..USER_NAME
+};
+
 /// A topic that applications may use.
 pub const TOPIC: Format = Format {
     expected: "a valid topic name",
@@ -290,6 +311,12 @@ mod tests {
             (&RESOURCE, "orders-*", true),
             (&RESOURCE, "*", true),
             (&RESOURCE, "o*s", false),
+            (&RESOURCE, "%DLQ%billing", false),
+            (&TOPIC_RESOURCE, "%DLQ%billing", true),
+            (&TOPIC_RESOURCE, "%DLQ%*", true),
+            (&TOPIC_RESOURCE, "%DLQ%", false),
+            (&TOPIC_RESOURCE, "%DLQ%%DLQ%a", false),
+            (&TOPIC_RESOURCE, "%RETRY%billing", false),
             (&CONFIG_KEY, "flushDiskType", true),
             (&CONFIG_KEY, "a b", false),
             (&CONFIG_KEY, "a=b", false),

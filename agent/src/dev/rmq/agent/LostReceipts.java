@@ -17,13 +17,18 @@ final class LostReceipts implements InvocationHandler {
     private final Object invalidHandle;
     private final Constructor<?> error;
 
-    LostReceipts(Object stock) throws ReflectiveOperationException {
+    private LostReceipts(Object stock) throws ReflectiveOperationException {
         this.stock = stock;
         Class<?> code = ProxyInternals.protocolClass("Code");
         invalidHandle = code.getField("INVALID_RECEIPT_HANDLE").get(null);
         error =
                 ProxyInternals.load("grpc.v2.common.GrpcProxyException")
                         .getConstructor(code, String.class);
+    }
+
+    static void install() throws ReflectiveOperationException {
+        GrpcRequests requests = new GrpcRequests();
+        requests.wrap(new LostReceipts(requests.receiver()));
     }
 
     @Override

@@ -17,8 +17,8 @@ public final class Main {
         JsonLines.install();
         if (args.length == 0) {
             System.err.println(
-                    "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync"
-                            + " [ARG...]");
+                    "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync |"
+                            + " inspect | rebuild [ARG...]");
             System.exit(2);
         }
         List<String> arguments = Arrays.asList(args).subList(1, args.length);

@@ -20,7 +20,7 @@ import java.util.Properties;
 import java.util.function.Consumer;
 
 /** The agent's files in a Pod: broker configs, the log, and the state that probe.sh reads. */
-final class Pod {
+public final class Pod {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS ");
     private static final String CONFIG_SUFFIX = ".conf";
 
@@ -30,7 +30,8 @@ final class Pod {
     private final File preStop = new File("/tmp/rmq-switchover");
     private final String logPrefix;
 
-    Pod(String logPrefix) {
+    /** Creates the view of the Pod that POD_NAME names. */
+    public Pod(String logPrefix) {
         this.logPrefix = logPrefix;
     }
 
@@ -41,12 +42,13 @@ final class Pod {
     }
 
     /** Returns the config that the broker started with. The ConfigMap may be newer. */
-    Properties config() throws IOException {
+    public Properties config() throws IOException {
         Path own = Paths.get("/run/broker.conf");
         return read(Files.isReadable(own) ? own : Paths.get("/run/rocketmq", name + CONFIG_SUFFIX));
     }
 
-    Group group() throws IOException {
+    /** Returns the broker group, with the members that the ConfigMap lists now. */
+    public Group group() throws IOException {
         List<Member> members = new ArrayList<>();
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(Paths.get("/etc/rocketmq"), "*" + CONFIG_SUFFIX)) {

@@ -90,6 +90,13 @@ final class ProxyHealth {
         }
 
         try {
+            LostReceipts.install();
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("Python consumers may stall after a failed retry: " + e);
+            isComplete = false;
+        }
+
+        try {
             ProxyInternals.label("rmq_agent_complete", String.valueOf(isComplete));
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             pod.log("cannot report the state of the agent: " + e);

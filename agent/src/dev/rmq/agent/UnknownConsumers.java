@@ -5,7 +5,6 @@ import static dev.rmq.agent.ProxyInternals.load;
 import static dev.rmq.agent.ProxyInternals.protocolClass;
 import static dev.rmq.agent.ProxyInternals.read;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -60,19 +59,10 @@ final class UnknownConsumers implements InvocationHandler {
         ProxyInternals.requireMethod(settingsManager, "mergeSubscriptionData", 2);
     }
 
-    /** Wraps the object that the proxy passes gRPC requests to, after it has checked their ACL. */
+    /** Must precede other wrappers, because it reads the fields of the stock object. */
     static void install(Pod pod) throws ReflectiveOperationException {
-        Object application = ProxyInternals.service("grpc.v2.GrpcMessagingApplication");
-        Field target;
-        try {
-            target = ProxyInternals.field(application.getClass(), "grpcMessagingActivity");
-        } catch (NoSuchFieldException e) {
-            // RocketMQ 5.3 has this spelling.
-            target = ProxyInternals.field(application.getClass(), "grpcMessingActivity");
-        }
-        ProxyInternals.wrap(
-                application, target, new UnknownConsumers(target.get(application), pod));
-        ProxyInternals.wrap(application, target, new LostReceipts(target.get(application)));
+        GrpcRequests requests = new GrpcRequests();
+        requests.wrap(new UnknownConsumers(requests.receiver(), pod));
     }
 
     @Override

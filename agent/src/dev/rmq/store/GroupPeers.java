@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Asks the controller and the other brokers of the group, for a {@link PowerLossCheck}. */
-final class GroupPeers implements PowerLossCheck.Peers {
+/** Asks the controller and the other brokers of the group, before this broker registers. */
+final class GroupPeers implements PowerLossCheck.Peers, IdentityCheck.Owners {
     private static final int TIMEOUT_MS = 3000;
 
     private final BrokerController broker;
@@ -24,16 +24,7 @@ final class GroupPeers implements PowerLossCheck.Peers {
 
     @Override
     public List<String> inSync(String controller) throws Exception {
-        String name = broker.getBrokerConfig().getBrokerName();
-        byte[] names = RemotingSerializable.encode(Collections.singletonList(name));
-        BrokerReplicasInfo.ReplicasInfo group =
-                ask(
-                                controller,
-                                RequestCode.CONTROLLER_GET_SYNC_STATE_DATA,
-                                names,
-                                BrokerReplicasInfo.class)
-                        .getReplicasInfoTable()
-                        .get(name);
+        BrokerReplicasInfo.ReplicasInfo group = group(controller);
         if (group == null) {
             return Collections.emptyList();
         }
@@ -56,6 +47,39 @@ final class GroupPeers implements PowerLossCheck.Peers {
         EpochEntryCache log =
                 ask(peer, RequestCode.GET_BROKER_EPOCH_CACHE, null, EpochEntryCache.class);
         return log.getMaxOffset() > broker.getMessageStore().getMaxPhyOffset();
+    }
+
+    @Override
+    public String otherOwner(String controller) throws Exception {
+        BrokerReplicasInfo.ReplicasInfo group = group(controller);
+        if (group == null) {
+            return null;
+        }
+        ReplicasManager self = broker.getReplicasManager();
+        List<BrokerReplicasInfo.ReplicaIdentity> all = new ArrayList<>(group.getInSyncReplicas());
+        all.addAll(group.getNotInSyncReplicas());
+        for (BrokerReplicasInfo.ReplicaIdentity replica : all) {
+            // A stopped owner with another address can be this broker, before its address changed.
+            if (replica.getBrokerId().equals(self.getBrokerControllerId())
+                    && !replica.getBrokerAddress().equals(self.getBrokerAddress())
+                    && Boolean.TRUE.equals(replica.getAlive())) {
+                return replica.getBrokerAddress();
+            }
+        }
+        return null;
+    }
+
+    /** Returns null if the controller does not know the group. */
+    private BrokerReplicasInfo.ReplicasInfo group(String controller) throws Exception {
+        String name = broker.getBrokerConfig().getBrokerName();
+        byte[] names = RemotingSerializable.encode(Collections.singletonList(name));
+        return ask(
+                        controller,
+                        RequestCode.CONTROLLER_GET_SYNC_STATE_DATA,
+                        names,
+                        BrokerReplicasInfo.class)
+                .getReplicasInfoTable()
+                .get(name);
     }
 
     private <T> T ask(String address, int code, byte[] body, Class<T> type) throws Exception {

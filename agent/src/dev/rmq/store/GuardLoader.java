@@ -42,6 +42,11 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
             reportMissing("the fix for the spinning transaction thread", e);
         }
         try {
+            IdleCheckpoints.install(broker.getPopMessageProcessor().getPopBufferMergeService());
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            reportMissing("the fix for the idle scan of POP checkpoints", e);
+        }
+        try {
             if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
                 new UserCopy(broker).atStartup();
             }

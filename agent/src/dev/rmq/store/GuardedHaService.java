@@ -89,7 +89,13 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
         acceptsReplicas = true;
         metadata.onElected();
         timers.onElected();
-        return super.changeToMaster(epoch);
+        // Only a rebuild writes epoch 0.
+        boolean isRebuilt = getLastEpoch() == 0;
+        boolean hasChanged = super.changeToMaster(epoch);
+        if (isRebuilt) {
+            OffsetsPastEnd.lower(broker);
+        }
+        return hasChanged;
     }
 
     @Override

@@ -66,7 +66,10 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
     let silent_names = || list(silent.iter().map(String::as_str));
     let responding_count = responding().count();
     let counts = msg!("{} of {} controllers respond", responding_count, peers.len());
-    let help = msg!("check the controller Pods and their nodes; do not delete their PVCs");
+    let help = msg!(
+        "check the controller Pods and their nodes; do not delete their PVCs, and if volumes \
+             are lost, see docs/guides/recover.md"
+    );
     let has_leader = responding().any(|peer| peer.is_leader == Some(true));
     let knows_of_leader = has_leader || responding().any(|peer| peer.leader.is_some());
     let refusing_count = peers.iter().filter(|peer| topology.is_refusing(&peer.address)).count();

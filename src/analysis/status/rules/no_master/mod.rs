@@ -11,7 +11,10 @@ pub(super) const CODE: Code = Code { number: 801, name: "no-master" };
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if topology.has_routes && topology.groups.is_empty() {
         let finding = Diagnostic::error(CODE, msg!("no broker is registered with the name servers"));
-        return outcome.report(finding.help(msg!("check the broker Pods, their logs and their `namesrvAddr`")));
+        return outcome.report(finding.help(msg!(
+            "check the broker Pods, their logs and their `namesrvAddr`; if volumes are lost, see \
+             docs/guides/recover.md"
+        )));
     }
     if !topology.require_brokers(outcome) {
         return;
@@ -59,7 +62,10 @@ fn check_group(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome
         Some(master) => finding
             .note(msg!("`{}` acts as master, but no name server lists it as such", topology.name(&master.address)))
             .help(msg!("check again after 30 s; then check that this broker can reach the name servers")),
-        None => finding.help(msg!("check the group's broker Pods and their logs; do not delete their PVCs")),
+        None => finding.help(msg!(
+            "check the group's broker Pods and their logs; do not delete their PVCs, and if volumes \
+             are lost, see docs/guides/recover.md"
+        )),
     };
     outcome.report_blocked(group.name, finding);
 }

@@ -41,7 +41,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
                 msg!("the controllers still list `{}`, but its group is complete without it", topology.name(address));
             outcome.report(
                 Diagnostic::info(CODE, message)
-                    .help(msg!("after a scale-down, `mqadmin cleanBrokerMetadata` removes the entry")),
+                    .help(msg!("after a scale-down, `mqadmin cleanBrokerMetadata -b ID` removes the entry")),
             );
         }
         check_group(group, &replication, outcome);

@@ -30,6 +30,7 @@ public final class RequestCode {
     public static final int CONTROLLER_GET_METADATA_INFO = 1005;
     public static final int CONTROLLER_GET_SYNC_STATE_DATA = 1006;
     public static final int NOTIFY_BROKER_ROLE_CHANGED = 1008;
+    public static final int CONTROLLER_APPLY_BROKER_ID = 1013;
     public static final int AUTH_CREATE_USER = 3001;
     public static final int AUTH_UPDATE_USER = 3002;
     public static final int AUTH_DELETE_USER = 3003;
@@ -61,6 +62,7 @@ public final class RequestCode {
             case CONTROLLER_ELECT_MASTER:
             case CONTROLLER_GET_METADATA_INFO:
             case CONTROLLER_GET_SYNC_STATE_DATA:
+            case CONTROLLER_APPLY_BROKER_ID:
                 return false;
             default:
                 return true;

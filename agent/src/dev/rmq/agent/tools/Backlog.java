@@ -6,8 +6,10 @@ import dev.rmq.agent.remoting.RequestCode;
 import dev.rmq.agent.remoting.Response;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The messages on one master that consumers have yet to receive. */
@@ -21,6 +23,13 @@ final class Backlog {
     /** True if some messages are known to be pending. */
     boolean hasMessages;
 
+    /** One line for each dead-letter topic that has messages, and that no consumer group reads. */
+    final List<String> deadLetters = new ArrayList<>();
+
+    /** False if there are none, or their number is unknown. */
+    boolean hasDeadLetters;
+
+    private final Set<String> consumedTopics = new HashSet<>();
     private final Context context;
     private final String address;
 
@@ -41,6 +50,11 @@ final class Backlog {
             addCount(transactional(), "transactional");
         } catch (Failure failure) {
             lines.add("transactional messages unknown: " + failure.getMessage());
+        }
+        try {
+            addDeadLetters();
+        } catch (Failure failure) {
+            deadLetters.add("dead letters unknown: " + failure.getMessage());
         }
     }
 
@@ -72,10 +86,11 @@ final class Backlog {
             long lag =
                     integer(queue.getValue(), "brokerOffset")
                             - integer(queue.getValue(), "consumerOffset");
+            String topic = topicOf(queue.getKey());
+            consumedTopics.add(topic);
             if (lag <= 0) {
                 continue;
             }
-            String topic = topicOf(queue.getKey());
             // RocketMQ's own consumer groups, such as CID_RMQ_SYS_REVIVE_GROUP, read these topics.
             if (!topic.startsWith("RMQ_SYS_") && !topic.startsWith("rmq_sys_")) {
                 String key = "topic " + topic + ", consumer group " + group;
@@ -90,6 +105,30 @@ final class Backlog {
             return member(Json.parse(queue), "topic").text("");
         } catch (IllegalArgumentException e) {
             throw Failure.malformed(address);
+        }
+    }
+
+    /** The consumer lag already includes a topic that a consumer group reads. */
+    private void addDeadLetters() {
+        Map<String, Long> queueCounts = new TreeMap<>();
+        context.forEachTopic(
+                address,
+                (topic, config) -> {
+                    if (topic.startsWith("%DLQ%") && !consumedTopics.contains(topic)) {
+                        queueCounts.put(topic, integer(config, "readQueueNums"));
+                    }
+                });
+        for (Map.Entry<String, Long> topic : queueCounts.entrySet()) {
+            long count = 0;
+            for (int queue = 0; queue < topic.getValue(); queue++) {
+                count += offset(RequestCode.GET_MAX_OFFSET, topic.getKey(), queue);
+                count -= Math.max(0, offset(RequestCode.GET_MIN_OFFSET, topic.getKey(), queue));
+            }
+            if (count > 0) {
+                String noun = count == 1 ? " unread dead letter" : " unread dead letters";
+                deadLetters.add("topic " + topic.getKey() + ": " + count + noun);
+                hasDeadLetters = true;
+            }
         }
     }
 

@@ -156,14 +156,19 @@ final class BrokerGroups {
         long permission = Context.integer(master, context.setting(master, "brokerPermission"));
         Backlog backlog = new Backlog(context, master);
         report.append(state(group, permission));
-        if (backlog.lines.isEmpty()) {
+        List<String> lines = new ArrayList<>(backlog.lines);
+        lines.addAll(backlog.deadLetters);
+        if (lines.isEmpty()) {
             report.append(" and has no backlog\n");
-            return (permission & WRITE) == 0;
+        } else {
+            boolean isCertain = backlog.hasMessages || backlog.hasDeadLetters;
+            report.append(isCertain ? " and has a backlog:\n  " : " and may have a backlog:\n  ");
+            report.append(String.join("\n  ", lines)).append("\n");
         }
-        report.append(
-                backlog.hasMessages ? " and has a backlog:\n  " : " and may have a backlog:\n  ");
-        report.append(String.join("\n  ", backlog.lines)).append("\n");
-        return false;
+
+        // A migration leaves the dead letters on the old cluster.
+        boolean isEmpty = joined.isEmpty() ? lines.isEmpty() : backlog.lines.isEmpty();
+        return isEmpty && (permission & WRITE) == 0;
     }
 
     private static String state(String group, long permission) {

@@ -1,5 +1,6 @@
 package dev.rmq.agent.tools;
 
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
 
 import java.io.IOException;
@@ -52,12 +53,25 @@ public final class Tools {
                                     Paths.get("/etc/acl-sync/users"),
                                     Paths.get("/run/passwords"))
                             .run(Paths.get("/tmp/rmq-acl-sync"));
+                case "inspect":
+                    context.out.println(
+                            context.variable("POD_NAME")
+                                    + ": "
+                                    + new BrokerStore(new Pod("").config()).summary());
+                    return SUCCESS;
+                case "rebuild":
+                    Pod pod = new Pod("");
+                    new Rebuild(context, pod.group(), new BrokerStore(pod.config())).run();
+                    return SUCCESS;
                 default:
                     context.err.println("Unknown command: " + command);
                     return USAGE;
             }
         } catch (Failure failure) {
             context.err.println(failure.getMessage());
+            return FAILURE;
+        } catch (IOException e) {
+            context.err.println("Cannot access the broker's store or config: " + e);
             return FAILURE;
         }
     }

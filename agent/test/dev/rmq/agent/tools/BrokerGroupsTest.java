@@ -121,6 +121,27 @@ public class BrokerGroupsTest {
         assertEquals(asList(), cluster.requests(UPDATE_BROKER_CONFIG));
     }
 
+    @Test
+    public void unreadDeadLettersHoldBackARemovalButNotAMigration() {
+        String topics = "{\"topicConfigTable\":{\"%DLQ%billing\":{\"readQueueNums\":1}}}";
+        String count = "topic %DLQ%billing: 3 unread dead letters\n";
+        cluster.respond(A, GET_ALL_TOPIC_CONFIG, topics);
+        cluster.handle(
+                A,
+                GET_MAX_OFFSET,
+                request -> offset(request.fields.get("topic").startsWith("%DLQ%") ? 3 : 0));
+        assertEquals(0, run("wait"));
+        assertTrue(cluster.out(), cluster.out().contains(count));
+
+        cluster.environment.remove("JOINED");
+        cluster.register("new:9876", "a");
+        assertWaits(count);
+
+        String read = "{\"topic\":\"%DLQ%billing\"}:{\"brokerOffset\":3,\"consumerOffset\":3}";
+        cluster.respond(A, GET_CONSUME_STATS, "{\"offsetTable\":{" + read + "}}");
+        assertStatus(DRAINED);
+    }
+
     /**
      * 4.9.7 omits the delay level from its statistics. 5.5.0 has a timer message and revive lag.
      */

@@ -1,0 +1,208 @@
+package dev.rmq.agent.tools;
+
+import dev.rmq.agent.ha.Group;
+import dev.rmq.agent.ha.Member;
+import dev.rmq.agent.remoting.Request;
+import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.agent.remoting.Response;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The init container of {@code broker.rebuild}, which decides whether its broker may start.
+ *
+ * <p>Controllers elect the first broker of a new group, whatever its log holds, and know a broker
+ * only by its ID. So the survivor must register first, and no other old store may register again.
+ * The survivor records the rebuild in the controllers. Each store that is admitted gets that record
+ * as its marker.
+ */
+final class Rebuild {
+    private static final String GUIDE = "See docs/guides/recover.md#rebuild-a-broker-group";
+    private static final int POLL_SECONDS = 2;
+
+    /** The result of a check that lets the broker start. Any other result is a reason to wait. */
+    private static final String START = "";
+
+    private final Context context;
+    private final Group group;
+    private final BrokerStore store;
+    private final String id;
+    private final String from;
+
+    /** Names this Pod's volume in messages, such as {@code PVC store-rocketmq-broker-0}. */
+    private final String volume;
+
+    /** The start of every record of this rebuild. A random suffix tells its attempts apart. */
+    private final String key;
+
+    private boolean hasPrintedSummary;
+
+    Rebuild(Context context, Group group, BrokerStore store) {
+        this.context = context;
+        this.group = group;
+        this.store = store;
+        id = context.variable("RMQ_REBUILD_ID");
+        from = context.variable("RMQ_REBUILD_FROM");
+        volume = context.variable("RMQ_VOLUME");
+        key = id + "@" + from + "@";
+    }
+
+    /** Returns when the broker may start, and throws {@link Failure} if it must not. */
+    void run() throws IOException {
+        String printed = START;
+        for (String obstacle = check(); !obstacle.equals(START); obstacle = check()) {
+            if (!obstacle.equals(printed)) {
+                printSummary();
+                context.out.println("Waiting: " + obstacle);
+                printed = obstacle;
+            }
+            context.sleep(POLL_SECONDS);
+        }
+    }
+
+    private String check() throws IOException {
+        ControllerState controllers = ControllerState.read(context, group);
+        if (controllers == null) {
+            return "no controller responds as the leader. A rebuild needs their quorum.";
+        }
+
+        boolean isSurvivor = group.self.pod.equals(from);
+        if (!controllers.knowsGroup()) {
+            return isSurvivor ? prepareSurvivor(controllers) : survivorGoesFirst();
+        }
+        if (!controllers.record.startsWith(key)) {
+            return checkWithoutRebuild(controllers, isSurvivor);
+        }
+
+        boolean isAdmitted = store.marker().equals(controllers.record);
+        if (isAdmitted && store.hasAppliedForId()) {
+            return START;
+        }
+        // Only the survivor has messages before it has an ID. Another broker has overtaken it.
+        if (isAdmitted && store.hasMessages()) {
+            return groupIsKnown();
+        }
+        return join(controllers);
+    }
+
+    private String prepareSurvivor(ControllerState controllers) throws IOException {
+        if (!store.hasMessages()) {
+            throw emptySurvivor();
+        }
+        if (store.marker().startsWith(key) && !store.brokerId().isEmpty()) {
+            throw refusal(
+                    "This store has completed rebuild %s, but the controllers do not know %s."
+                            + " Choose the survivor again, and give broker.rebuild a new id.",
+                    id, group.name);
+        }
+        List<String> running = runningPeers();
+        if (!running.isEmpty()) {
+            return "these brokers still run, and their Pods must be deleted: "
+                    + String.join(", ", running);
+        }
+
+        String record = key + UUID.randomUUID();
+        Response response = controllers.append(record);
+        if (!response.isSuccess()) {
+            return "the leading controller " + response.problem();
+        }
+
+        printSummary();
+        Path copies = store.reset(id);
+        store.mark(record);
+        context.out.printf(
+                "Rebuild %s: starting as the first master. The former files are in %s.%n",
+                id, copies);
+        return START;
+    }
+
+    /** A broker on an unreachable node is not listed. The guide says to power that node off. */
+    private List<String> runningPeers() {
+        List<String> running = new ArrayList<>();
+        for (Member member : group.members) {
+            if (!member.pod.equals(group.self.pod)
+                    && context.attempt(member.address, new Request(RequestCode.TCP_PROBE))
+                            .isAnswered()) {
+                running.add(member.pod);
+            }
+        }
+        return running;
+    }
+
+    /** The controllers have not forgotten the group. Its own brokers keep serving. */
+    private String checkWithoutRebuild(ControllerState controllers, boolean isSurvivor)
+            throws IOException {
+        if (isSurvivor && controllers.master().isEmpty() && !store.hasMessages()) {
+            throw emptySurvivor();
+        }
+        boolean isReplacement = store.isNew() && controllers.epoch() > 0;
+        if (!isReplacement && !controllers.listsSelfAs(store.brokerId())) {
+            return groupIsKnown();
+        }
+
+        context.out.printf(
+                "Rebuild %s has not begun, because the controllers still know %s. Starting with"
+                        + " the store unchanged.%n",
+                id, group.name);
+        return START;
+    }
+
+    private String join(ControllerState controllers) throws IOException {
+        boolean isPastFirstElection =
+                controllers.epoch() > 1 || controllers.epoch() == 1 && isFrom(controllers.master());
+        if (!isPastFirstElection) {
+            return survivorGoesFirst();
+        }
+        if (!store.isNew()) {
+            throw refusal(
+                    "%s holds a store that is not part of rebuild %s, so this broker must not"
+                            + " start. Check the rebuilt group, and then replace this volume.",
+                    volume, id);
+        }
+
+        store.mark(controllers.record);
+        context.out.printf("Rebuild %s: starting as a new replica.%n", id);
+        return START;
+    }
+
+    private boolean isFrom(String advertised) {
+        for (Member member : group.members) {
+            if (member.pod.equals(from)) {
+                return member.advertised.equals(advertised);
+            }
+        }
+        return false;
+    }
+
+    private String survivorGoesFirst() {
+        return from + " must become master first.";
+    }
+
+    private String groupIsKnown() {
+        return "the controllers know " + group.name + ", but not this store. " + GUIDE;
+    }
+
+    private Failure emptySurvivor() throws IOException {
+        return refusal(
+                "%s has no messages, so %s cannot be the survivor. Name another Pod in"
+                        + " broker.rebuild.",
+                volume, from);
+    }
+
+    private Failure refusal(String format, Object... arguments) throws IOException {
+        printSummary();
+        return new Failure(String.format(format, arguments) + " No store was changed. " + GUIDE);
+    }
+
+    /** The {@code inspect} command cannot run in a Pod that this container holds back. */
+    private void printSummary() throws IOException {
+        if (!hasPrintedSummary) {
+            hasPrintedSummary = true;
+            context.out.println(group.self.pod + ": " + store.summary());
+        }
+    }
+}

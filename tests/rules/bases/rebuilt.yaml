@@ -1,0 +1,3 @@
+broker:
+  rebuild:
+  - {from: rocketmq-broker-2, id: first}
