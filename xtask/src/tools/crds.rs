@@ -1,4 +1,4 @@
-//! Downloads the upstream CRDs of the custom resources that `rmq` renders.
+//! Downloads the upstream CRDs of the custom resources that `rmq` renders, or that its guides create.
 
 use std::path::{Path, PathBuf};
 
@@ -15,7 +15,12 @@ struct CrdSource {
     files: &'static [&'static str],
 }
 
-const CRD_SOURCES: [CrdSource; 3] = [
+const CRD_SOURCES: [CrdSource; 4] = [
+    CrdSource {
+        module: "github.com/kubernetes-csi/external-snapshotter/client/v8@v8.4.0",
+        dir: "config/crd",
+        files: &["snapshot.storage.k8s.io_volumesnapshotcontents.yaml", "snapshot.storage.k8s.io_volumesnapshots.yaml"],
+    },
     CrdSource {
         module: "github.com/prometheus-operator/prometheus-operator@v0.93.0",
         dir: "example/prometheus-operator-crd",

@@ -44,18 +44,24 @@ impl Disk {
     /// Simulates a power failure: replaces `dirs` with their content in the disk image, which lacks unflushed writes.
     /// They must be top-level directories of the disk, and no process may be writing to them.
     pub fn lose_power(&self, dirs: &BTreeSet<PathBuf>) -> Result<()> {
+        let copies: Vec<(&Path, &Path)> = dirs.iter().map(|dir| (dir.as_path(), dir.as_path())).collect();
+        self.copy_flushed(&copies)?;
+        // Otherwise, the next power failure would discard the restored files.
+        capture_stdout(Command::new("sync").arg("--file-system").arg(&self.mount_point)).map(drop)
+    }
+
+    /// For each pair, replaces the second path with what the disk image has of the first, a top-level directory.
+    pub fn copy_flushed(&self, copies: &[(&Path, &Path)]) -> Result<()> {
         let flushed = self.mount_point.with_extension("flushed");
         std::fs::create_dir_all(&flushed)?;
         let mounted = self.copy_image().and_then(|()| mount_image(&self.temporary_path, &flushed));
         std::fs::remove_file(&self.temporary_path).context("cannot remove the copy of the disk")?;
         mounted?;
-        for dir in dirs {
+        for (dir, target) in copies {
             let name = dir.file_name().context("a folder without a name")?;
-            capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
-            capture_stdout(Command::new("cp").arg("-a").arg(flushed.join(name)).arg(dir))?;
+            capture_stdout(Command::new("rm").arg("-rf").arg(target))?;
+            capture_stdout(Command::new("cp").arg("-a").arg(flushed.join(name)).arg(target))?;
         }
-        // Otherwise, the next power failure would discard the restored files.
-        capture_stdout(Command::new("sync").arg("--file-system").arg(&self.mount_point))?;
         capture_stdout(Command::new("umount").arg(&flushed)).map(drop)
     }
 

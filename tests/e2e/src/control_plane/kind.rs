@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
-const KINDS: [(&str, &str, bool); 30] = [
+const KINDS: [(&str, &str, bool); 32] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
     ("Deployment", "deployments", true),
@@ -35,6 +35,8 @@ const KINDS: [(&str, &str, bool); 30] = [
     ("ServiceAccount", "serviceaccounts", true),
     ("StatefulSet", "statefulsets", true),
     ("StorageClass", "storageclasses", false),
+    ("VolumeSnapshot", "volumesnapshots", true),
+    ("VolumeSnapshotContent", "volumesnapshotcontents", false),
 ];
 
 /// Returns the collection path of a kind, such as `/apis/apps/v1/namespaces/mq/statefulsets`.

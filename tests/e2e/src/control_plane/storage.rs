@@ -3,16 +3,19 @@
 //! `on-node` (the default) provisions a directory on the selected node, like a local-path provisioner. This pins the
 //! Pod to that node. `shared` provisions a directory that every node can mount, like network storage.
 
+use std::path::PathBuf;
+use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::client::Client;
 use crate::kubelet::volumes::{node_disk_path, parse_quantity, shared_storage_path};
+use crate::process::capture_stdout;
 use crate::sandbox::ScratchDir;
 
 /// The `StorageClass` of node-local volumes.
@@ -118,10 +121,29 @@ fn provision_volume(client: &Client, scratch: &ScratchDir, pvc: &Value, node: &s
     } else {
         // Use /var/lib: on a real node, it is bind-mounted from the host directory that serves as the node's disk.
         let path = format!("/var/lib{path}");
-        std::fs::create_dir_all(node_disk_path(scratch, node, &path))?;
+        let dir = node_disk_path(scratch, node, &path);
+        std::fs::create_dir_all(&dir)?;
+        if spec["dataSource"]["kind"] == "VolumeSnapshot" {
+            capture_stdout(Command::new("cp").arg("-a").arg(snapshot_dir(client, pvc)?.join(".")).arg(&dir))?;
+        }
         volume["spec"]["local"] = json!({"path": path});
         let on_node = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [node]});
         volume["spec"]["nodeAffinity"] = json!({"required": {"nodeSelectorTerms": [{"matchExpressions": [on_node]}]}});
     }
     client.create(&volume).map(drop)
+}
+
+/// Returns the directory with the data of a PVC's pre-provisioned snapshot, which is that snapshot's handle.
+fn snapshot_dir(client: &Client, pvc: &Value) -> Result<PathBuf> {
+    const API: &str = "/apis/snapshot.storage.k8s.io/v1";
+    let text = |value: &Value| value.as_str().map(str::to_owned).context("an incomplete snapshot");
+    let namespace = text(&pvc["metadata"]["namespace"])?;
+    let name = text(&pvc["spec"]["dataSource"]["name"])?;
+    let snapshot = client.find(&format!("{API}/namespaces/{namespace}/volumesnapshots/{name}"))?.unwrap_or_default();
+
+    let content_name = text(&snapshot["spec"]["source"]["volumeSnapshotContentName"])?;
+    let content = client.find(&format!("{API}/volumesnapshotcontents/{content_name}"))?.unwrap_or_default();
+    let reference = &content["spec"]["volumeSnapshotRef"];
+    ensure!(reference["namespace"] == namespace && reference["name"] == name, "the content has another snapshot");
+    Ok(text(&content["spec"]["source"]["snapshotHandle"])?.into())
 }

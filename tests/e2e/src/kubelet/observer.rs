@@ -36,7 +36,7 @@ pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: 
         restarts: u32::try_from(restarts).unwrap_or(u32::MAX),
         waiting: waiting.map(Value::to_string),
         volumes: if before.volumes.is_empty() { volume_directories(shared, handle, pod) } else { before.volumes },
-        exec_handle: None,
+        ..PodSnapshot::default()
     };
     // `containerID` has the form `containerd://ID`.
     let container_id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());

@@ -60,6 +60,8 @@ pub struct PodSnapshot {
     pub volumes: BTreeMap<String, PathBuf>,
     /// Runs commands in the most recently started container, not counting the `coordinator` sidecar.
     pub exec_handle: Option<ExecHandle>,
+    /// Every container that has started, by name.
+    pub containers: BTreeMap<String, ExecHandle>,
 }
 
 /// A terminated container.
@@ -207,10 +209,18 @@ impl PodHandle {
     }
 
     /// Stores the volumes' host directories and the container's exec handle in the Pod's snapshot.
-    pub(super) fn record_running_container(&self, volumes: BTreeMap<String, PathBuf>, exec_handle: &ExecHandle) {
+    pub(super) fn record_running_container(
+        &self,
+        name: &str,
+        volumes: BTreeMap<String, PathBuf>,
+        exec_handle: &ExecHandle,
+    ) {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
-        snapshot.volumes = volumes;
-        snapshot.exec_handle = Some(exec_handle.clone());
+        snapshot.containers.insert(name.to_owned(), exec_handle.clone());
+        if name != super::COORDINATOR_CONTAINER {
+            snapshot.volumes = volumes;
+            snapshot.exec_handle = Some(exec_handle.clone());
+        }
     }
 
     /// Returns a minimal object that identifies the Pod in API requests.

@@ -103,9 +103,7 @@ impl PodWorker {
     fn sync_once(&mut self) -> Result<()> {
         self.reap_containers()?;
         if self.handle.take_kill_request() {
-            for (container, _) in self.containers.iter().filter_map(|state| state.running.as_ref()) {
-                container.signal(Signal::SIGKILL);
-            }
+            self.signal_containers(Signal::SIGKILL, |_| true);
         }
         if let Some(signal) = self.handle.take_pending_signal() {
             self.signal_containers(signal, |_| true);
@@ -236,10 +234,7 @@ impl PodWorker {
         state.started_at = now_rfc3339();
         state.waiting = None;
         state.kill_at = None;
-        // Scenarios run commands in the Pod's main container, never in the `coordinator` sidecar.
-        if state.spec.name != super::COORDINATOR_CONTAINER {
-            self.handle.record_running_container(dirs, container.exec_handle());
-        }
+        self.handle.record_running_container(&state.spec.name, dirs, container.exec_handle());
         state.running = Some((container, prober));
         Ok(())
     }
@@ -256,6 +251,9 @@ impl PodWorker {
         self.run_pre_stop();
         self.signal_containers(Signal::SIGTERM, has_hook);
         while Instant::now() < deadline && self.is_running() && !self.handle.is_removed.load(Ordering::Relaxed) {
+            if self.shared.is_powered_off(&self.handle.node) {
+                break;
+            }
             self.reap_containers()?;
             self.is_terminating = true;
             self.report_status()?;
@@ -267,6 +265,7 @@ impl PodWorker {
             thread::sleep(Duration::from_millis(20));
         }
         self.is_terminating = true;
+        self.update_handle();
         self.report_status()?;
         let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
         loop {
@@ -286,7 +285,7 @@ impl PodWorker {
             let result = thread::scope(|scope| {
                 let running = scope.spawn(|| container.run_hook(&hook.exec.command));
                 while !running.is_finished() {
-                    if self.handle.take_kill_request() {
+                    if self.handle.take_kill_request() || self.shared.is_powered_off(&self.handle.node) {
                         is_killed = true;
                         self.signal_containers(Signal::SIGKILL, |_| true);
                     }

@@ -58,13 +58,18 @@ pub(super) fn install(
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
-    let mut tls_data = authority.sign(&render_certificate(&release)?)?;
-    tls_data["ca.crt"] = authority.certificate_pem()?.into();
-    add_password_secrets(&release)?;
-    release.add_secret(TLS_SECRET_NAME, &tls_data)?;
+    add_secrets(&release, &authority)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
     Ok((release, authority))
+}
+
+/// Creates the password Secrets, and a certificate from this CA.
+pub(super) fn add_secrets(release: &Release, authority: &CertificateAuthority) -> Result<()> {
+    let mut tls_data = authority.sign(&render_certificate(release)?)?;
+    tls_data["ca.crt"] = authority.certificate_pem()?.into();
+    add_password_secrets(release)?;
+    release.add_secret(TLS_SECRET_NAME, &tls_data)
 }
 
 /// Creates the Secrets of the administrator and of the ACL user `orders`.

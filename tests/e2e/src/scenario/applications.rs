@@ -197,7 +197,7 @@ pub(super) fn create_name_server_services(release: &Release) -> Result<String> {
         let spec = json!({"selector": {"statefulset.kubernetes.io/pod-name": pod.name}, "ports": [{"port": NAME_SERVER_PORT}]});
         let metadata = json!({"name": format!("go-{}", pod.name), "namespace": release.namespace});
         let service = json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec});
-        let service = release.testbed.client().create(&service)?;
+        let service = release.testbed.client().apply(&service)?;
         addresses
             .push(format!("{}:{NAME_SERVER_PORT}", service["spec"]["clusterIP"].as_str().context("no cluster IP")?));
     }

@@ -26,6 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const GUIDE_PATH: &str = "docs/guides/grow-volume.md";
+const DISK_GUIDE_PATH: &str = "docs/guides/disk.md";
 
 /// Follows the guide under load: first expands the PVCs, which must restart no broker, and then replaces each PVC.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -47,8 +48,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     faults::ensure_no_restart(&release, &restart_counts)?;
     traffic.record_fault("each broker gets a new disk")?;
-    // Step `anew` replaces the PVCs.
-    guide.run_steps(&["anew", "over"])?;
+    for pod in release.pods("broker") {
+        let status = guide.run_edited(DISK_GUIDE_PATH, "status", &[])?;
+        Assertion::Commands.check(status.contains("3 of 3"), || status.clone())?;
+        guide.run_edited(DISK_GUIDE_PATH, "anew", &[("rocketmq-broker-1", &pod.name)])?;
+        guide.run_edited(DISK_GUIDE_PATH, "over", &[])?;
+    }
+    guide.run_steps(&["over"])?;
     let new_dirs = broker_store_dirs(&release);
     let all_replaced = new_dirs.len() == BROKERS_PER_GROUP && new_dirs.is_disjoint(&old_dirs);
     Assertion::Commands.check(all_replaced, || format!("the disks were {old_dirs:?} and are {new_dirs:?}"))?;

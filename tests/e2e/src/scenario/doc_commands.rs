@@ -115,7 +115,8 @@ fn run_documented_commands(
         }
     }
     // Delete the workloads and PVCs, because the next group of guides expects an empty cluster.
-    shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", EXIT_SUCCESS).map(drop)
+    shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", EXIT_SUCCESS)?;
+    harness.testbed.delete_namespaces()
 }
 
 /// Runs one command, with the manual steps that its page describes.
@@ -129,6 +130,9 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
     }
     if command.starts_with("kubectl -n argocd create") {
         shell.run(CREATE_ARGO_CD_STUB, EXIT_SUCCESS)?;
+    }
+    if command.starts_with("kubectl -n mq create secret docker-registry") {
+        testbed.create_namespace("mq")?;
     }
     if command.starts_with("rmq status") {
         // A new broker needs up to 30 s to register with every name server, so retry.

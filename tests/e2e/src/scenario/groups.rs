@@ -2,6 +2,7 @@
 
 use anyhow::{Context, Result};
 
+use super::deployments::toolbox_output;
 use super::guide::GuideSession;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
@@ -45,6 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     check_declared_topic_exists(&grown)?;
     traffic.await_acknowledgements()?;
     faults::ensure_no_restart(&grown, &restart_counts)?;
+    check_dead_letters_counted(&grown, &guide)?;
     traffic.record_fault("the new group is closed")?;
     // Step `close` makes the second group read-only, and waits until it is drained.
     guide.run_steps(&["close"])?;
@@ -69,6 +71,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn values_with_groups(testbed: &Testbed, groups: u32) -> Result<String> {
     let small = std::fs::read_to_string(manifest::small_values_path(&testbed.tools))?;
     Ok(small.replacen("\nbroker:\n", &format!("\ntopics:\n- name: orders\n\nbroker:\n  groups: {groups}\n"), 1))
+}
+
+/// Stores a dead letter that no consumer reads, and deletes it again so that the group can drain.
+fn check_dead_letters_counted(release: &Release, guide: &GuideSession) -> Result<()> {
+    for command in ["updateTopic -c DefaultCluster -r 1 -w 1", &format!("sendMessage -p text -b {SECOND_GROUP} -i 0")] {
+        toolbox_output(release, &format!("sh mqadmin {command} -t %DLQ%gone"))?;
+    }
+    let printed = guide.step_output("look")?;
+    Assertion::Commands.check(printed.contains("topic %DLQ%gone: 1 unread dead letter"), || printed.clone())?;
+    toolbox_output(release, "sh mqadmin deleteTopic -c DefaultCluster -t %DLQ%gone").map(drop)
 }
 
 fn check_declared_topic_exists(release: &Release) -> Result<()> {

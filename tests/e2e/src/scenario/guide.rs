@@ -1,17 +1,17 @@
 //! Runs the steps of a guide verbatim. Each step is the code block after a marker such as `<!-- step: join -->`.
 
-use std::ffi::OsStr;
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
+use super::kubectl_wrapper;
 use super::shell::Shell;
 use crate::manifest;
 use crate::node::NodeMode;
 use crate::process::{EXIT_SUCCESS, wait_for};
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::testbed::Testbed;
@@ -22,6 +22,8 @@ pub const NAMESPACE: &str = "mq";
 /// The values file that the guides use.
 const VALUES_FILE: &str = "values.yaml";
 const APPLY_COMMAND: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
+
+const MAX_LOGGED_LINES: usize = 30;
 
 /// A guide from docs/guides, with the shell in which its steps run.
 pub struct GuideSession<'a> {
@@ -79,46 +81,48 @@ impl<'a> GuideSession<'a> {
         self.shell.step_output(self.page, &format!("step: {step}"))
     }
 
-    /// Installs a `kubectl` wrapper that runs commands in the toolbox, because the simulated kubelet does not serve
-    /// `kubectl exec`.
-    /// Does nothing on real nodes, or if the release has no toolbox Pod.
+    /// Runs a step of any page, after replacing the page's example names. Logs and returns its stdout.
+    pub fn run_edited(&self, page: &'static str, step: &str, edits: &[(&str, &str)]) -> Result<String> {
+        self.install_kubectl_wrapper()?;
+        let mut commands = self.shell.read_code_block(page, &format!("step: {step}"))?;
+        for (example, actual) in edits {
+            commands = commands.replace(example, actual);
+        }
+
+        log_progress(&format!("step: {step}"));
+        let printed = self.shell.run_commands(page, &commands)?;
+        printed
+            .lines()
+            .filter(|line| !line.contains("serverside-applied"))
+            .take(MAX_LOGGED_LINES)
+            .for_each(log_progress);
+        Ok(printed)
+    }
+
+    /// Lets the steps use `kubectl exec` and `kubectl logs` on simulated nodes. Waits for the toolbox, if there is one.
     fn install_kubectl_wrapper(&self) -> Result<()> {
-        let kubelet = &self.testbed.kubelet;
-        let toolboxes = || kubelet.pods(NAMESPACE).into_iter().filter(|pod| pod.name.starts_with("rocketmq-toolbox-"));
-        if self.testbed.node_mode() == NodeMode::Real || toolboxes().next().is_none() {
+        if self.testbed.node_mode() == NodeMode::Real {
             return Ok(());
         }
-        // This is the `nsenter` command that enters the toolbox. The script below appends the command to run.
-        let command = wait_for("toolbox", Duration::from_mins(1), || {
-            let running = toolboxes().filter(|pod| !pod.is_deleted()).find_map(|pod| pod.snapshot().exec_handle);
-            Ok(running.and_then(|handle| handle.exec(&["env".to_owned()])))
+        wait_for("toolbox", Duration::from_mins(1), || {
+            let mut toolboxes = self.testbed.kubelet.pods(NAMESPACE);
+            toolboxes.retain(|pod| pod.name.starts_with("rocketmq-toolbox-"));
+            let is_running = toolboxes.iter().any(|pod| !pod.is_deleted() && pod.snapshot().is_running);
+            Ok((is_running || toolboxes.is_empty()).then_some(()))
         })?;
-        let exec = to_shell_command(&command);
-        let kubectl = shell_quote(self.testbed.tools.kubernetes.join("kubectl").as_os_str());
-        // If the arguments contain `--`, the script runs the rest in the toolbox. Otherwise it runs the real `kubectl`.
-        let script = format!(
-            "#!/bin/bash\nfor ((i = 1; i < $#; i++)); do\n  \
-             [ \"${{!i}}\" = -- ] && exec env -i {exec} \"${{@:i + 1}}\"\ndone\nexec {kubectl} \"$@\"\n"
-        );
-        let program = self.shell.dir.join("kubectl");
-        fs::write(&program, script)?;
-        fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).context("cannot make it a program")
+        kubectl_wrapper::install(self.testbed, NAMESPACE, &self.shell.dir)
     }
 }
 
-/// Formats a command as one shell line: its environment variables, its program, and its arguments.
-fn to_shell_command(command: &std::process::Command) -> String {
-    let mut tokens = Vec::new();
-    for (name, value) in command.get_envs() {
-        if let Some(value) = value {
-            tokens.push(format!("{}={}", name.display(), shell_quote(value)));
-        }
+/// Returns the shell words that stand for `-f values.yaml` in a release that was rendered from other arguments.
+pub fn values_arguments(release: &Release) -> String {
+    let mut words = Vec::new();
+    let mut is_file = false;
+    for argument in release.render_arguments() {
+        let word =
+            if is_file { release.testbed.tools.project.join(argument).into_os_string() } else { argument.into() };
+        words.push(kubectl_wrapper::shell_quote(&word));
+        is_file = argument == "-f";
     }
-    tokens.push(shell_quote(command.get_program()));
-    tokens.extend(command.get_args().map(shell_quote));
-    tokens.join(" ")
-}
-
-fn shell_quote(text: &OsStr) -> String {
-    format!("'{}'", text.to_string_lossy().replace('\'', "'\\''"))
+    words.join(" ")
 }

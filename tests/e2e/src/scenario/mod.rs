@@ -50,6 +50,7 @@ mod helm;
 mod host_network;
 pub mod java_client;
 mod known_defect;
+mod kubectl_wrapper;
 mod leader_killed;
 mod lint;
 mod live;
@@ -74,6 +75,7 @@ mod production;
 mod proxies;
 mod proxy_restart;
 mod quorum_lost;
+mod recovery;
 mod replicated;
 mod retention;
 mod rolling_restart;
@@ -292,6 +294,8 @@ pub const ALL: &[&Scenario] = &[
     &node_replaced::SCENARIO,
     &disks_grown::SCENARIO,
     &disk_lost::SCENARIO,
+    &recovery::controllers_lost::SCENARIO,
+    &recovery::behind::SCENARIO,
     &tasks::SCENARIO,
     &doc_commands::README_SCENARIO,
     &doc_commands::SCENARIO,

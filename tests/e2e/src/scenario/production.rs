@@ -1,6 +1,7 @@
 //! Runs examples/production.yaml, with the Secrets that the commands of docs/security.md create.
 
 use std::net::TcpStream;
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
@@ -36,27 +37,14 @@ const TIMEOUT: Duration = Duration::from_mins(2);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    for (node, _) in NODES {
-        testbed.set_zone(node, Some(&format!("zone-of-{node}")))?;
-    }
-    let release = Release::prepare(testbed, NAMESPACE, &ARGUMENTS, |_| Ok(()))?;
-    let guide = GuideSession::open(testbed, "docs/security.md")?;
-    guide.run_steps(&["passwords", "certificate"])?;
+    let (release, guide) = prepare(testbed, &[])?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
     topics::await_topics_created(&release)?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&release))?;
     check_smoke_test(&release)?;
 
-    let template = "--template={{.data.password | base64decode}}";
-    let password =
-        capture_stdout(testbed.kubectl().args(["-n", NAMESPACE, "get", "secret", "orders-account", template]))?;
-    let credentials = ["orders", &*String::from_utf8(password)?.leak()];
-    let ca_bundle = std::fs::read_to_string(guide.shell.dir.join("ca.crt"))?;
-    let mut traffic = Traffic::connect_to_topic(&release, TOPIC, &ClientKind::Secured { credentials, ca_bundle })?;
-    register_as_pod(testbed, &*traffic.host()?, "shop")?;
-    traffic.await_first_message()?;
-    traffic = traffic.start_workload()?;
+    let mut traffic = connect(&release, &guide)?.start_workload()?;
     Assertion::NetworkPolicy.label_error(check_other_namespaces(&release))?;
     traffic.await_acknowledgements()?;
     traffic.record_fault("kill -9 of the master")?;
@@ -68,6 +56,31 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Tls.label_error(check_other_ca_rejected(&release))?;
     testbed.delete_namespaces()?;
     testbed.restore_nodes()
+}
+
+/// Labels the nodes, and creates the namespace and the Secrets. Does not apply the manifests.
+pub(super) fn prepare<'a>(testbed: &'a Arc<Testbed>, extra_args: &[&str]) -> Result<(Release, GuideSession<'a>)> {
+    for (node, _) in NODES {
+        testbed.set_zone(node, Some(&format!("zone-of-{node}")))?;
+    }
+    let release = Release::prepare(testbed, NAMESPACE, &[&ARGUMENTS, extra_args].concat(), |_| Ok(()))?;
+    let guide = GuideSession::open(testbed, "docs/security.md")?;
+    guide.run_steps(&["passwords", "certificate"])?;
+    Ok((release, guide))
+}
+
+/// Starts an idle client of the ACL user `orders`, in a namespace that may connect.
+pub(super) fn connect<'a>(release: &'a Release, guide: &GuideSession) -> Result<Traffic<'a>> {
+    let testbed = &release.testbed;
+    let template = "--template={{.data.password | base64decode}}";
+    let password =
+        capture_stdout(testbed.kubectl().args(["-n", NAMESPACE, "get", "secret", "orders-account", template]))?;
+    let credentials = ["orders", &*String::from_utf8(password)?.leak()];
+    let ca_bundle = std::fs::read_to_string(guide.shell.dir.join("ca.crt"))?;
+    let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::Secured { credentials, ca_bundle })?;
+    register_as_pod(testbed, &*traffic.host()?, "shop")?;
+    traffic.await_first_message()?;
+    Ok(traffic)
 }
 
 /// Creates a namespace with a Pod object that has the address of `host`, so that NetworkPolicies can select it.

@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use nix::mount::{MntFlags, umount2};
 
 use super::alerts::MONITORED_VALUES_ARGS;
-use super::alerts::faults::{broker_volume_dirs, disk_usage_ratio};
+use super::alerts::disks::{broker_volume_dirs, disk_usage_ratio};
 use super::files_deleted::data_files;
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};

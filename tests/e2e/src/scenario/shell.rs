@@ -52,7 +52,13 @@ impl<'a> Shell<'a> {
 
     /// Runs the code block after a marker, and returns its stdout.
     pub fn step_output(&self, guide: &'static str, marker: &str) -> Result<String> {
-        let commands = self.read_code_block(guide, marker)?;
+        self.run_commands(guide, &self.read_code_block(guide, marker)?)
+    }
+
+    /// Runs a guide's commands, and returns their stdout.
+    pub fn run_commands(&self, guide: &'static str, commands: &str) -> Result<String> {
+        // `rmq status` exits with 1 or 3 after a report of problems, which the reader is meant to see.
+        let commands = commands.replace("rmq status --live -n mq\n", "rmq status --live -n mq || (($? % 2))\n");
         // `kubectl diff` exits with 1 if there are differences.
         let expected_code = i32::from(commands.contains("kubectl diff"));
         // `set -e` stops at the first failing command, as a user would. Programs in the working directory come first.

@@ -3,7 +3,7 @@
 //! Each line has five tab-separated fields: Unix milliseconds, event, topic, message number and a detail. The clients
 //! only record; every verdict is made here.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::fs::File;
 use std::io::Read as _;
@@ -196,6 +196,24 @@ impl History {
         times.retain(|time| period_ms.contains(time));
         times.sort_unstable();
         Ok(times)
+    }
+
+    /// Returns the messages of a topic that were acknowledged in a period, and not rolled back.
+    pub fn acknowledged_numbers(&mut self, topic: &str, period_ms: &Range<u64>) -> Result<BTreeSet<u64>> {
+        self.numbers(topic, |message| {
+            !message.is_rolled_back && message.acknowledged_ms.is_some_and(|time| period_ms.contains(&time))
+        })
+    }
+
+    /// Returns the messages of a topic that were consumed, including those of other producers.
+    pub fn consumed_numbers(&mut self, topic: &str) -> Result<BTreeSet<u64>> {
+        self.numbers(topic, |message| message.consumed > 0)
+    }
+
+    fn numbers(&mut self, topic: &str, filter: impl Fn(&Message) -> bool) -> Result<BTreeSet<u64>> {
+        self.update()?;
+        let messages = &self.topics.get(topic).with_context(|| format!("no history of {topic}"))?.messages;
+        Ok(messages.iter().filter(|(_, message)| filter(message)).map(|(number, _)| *number).collect())
     }
 
     /// Returns the topics that have a message which was both sent and acknowledged within a period.

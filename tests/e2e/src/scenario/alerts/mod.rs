@@ -1,7 +1,9 @@
 //! Monitoring with a real Prometheus: every queried series exists, and each alert fires only for its own fault.
 
-pub mod faults;
+pub mod disks;
+mod runbooks;
 mod warm_up;
+mod watcher;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -30,10 +32,11 @@ pub const SERIES_SCENARIO: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "alerts",
-    description: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
+    description: "a real Prometheus fires no alert for a healthy production.yaml; each alert fires for its own fault, \
+            and resolves after the commands of its runbook",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
-    run: faults::run,
+    run: runbooks::run,
 };
 
 pub const MONITORED_VALUES_ARGS: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];

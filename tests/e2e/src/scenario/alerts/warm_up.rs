@@ -17,7 +17,7 @@ const ROUNDS: u32 = 24;
 /// The rounds in which Prometheus does not run: before its first start, and during a short and a long restart.
 const OUTAGES: [Range<u32>; 3] = [0..1, 6..8, 6..12];
 /// The container and the number of Pods of each scraped component.
-const TARGETS: [(&str, u32); 3] = [("broker", 3), ("controller", 3), ("proxy", 2)];
+const TARGETS: [(&str, u32); 4] = [("broker", 3), ("controller", 3), ("proxy", 2), ("acl-sync", 1)];
 
 /// What Prometheus has scraped from a cluster whose Pods are all ready.
 #[derive(Debug)]

@@ -36,6 +36,11 @@ impl Disks {
         }
         Ok(Self(disks))
     }
+
+    /// Copies a volume as a block-level snapshot has it: without its unflushed writes.
+    pub fn copy_flushed(&self, node: &str, volume: &Path, target: &Path) -> Result<()> {
+        self.0.get(node).context("a node without a disk")?.copy_flushed(&[(volume, target)])
+    }
 }
 
 /// Runs episodes on one cluster.

@@ -27,7 +27,8 @@ use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::STALL_LIMIT;
 use crate::testbed::{BROKERS_PER_GROUP, SPARE_NODE};
-use episode::{Disks, Injector, Outcome};
+pub use episode::Disks;
+use episode::{Injector, Outcome};
 use plan::{Card, Fault, Target};
 use profiles::{Profile, Released};
 
