@@ -272,7 +272,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f6f3bbe94e10af3c746b05e4dad990579e41635dd30a8fa8fbfcf54f9cb1ad9c
+  # SHA-256: "596e93bab7b3ab314fcaf87772239ff092e44bf5281ea6f527e462bbd00e1c52"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

@@ -55,6 +55,11 @@ final class DurableEpochFile extends CheckpointFile<EpochEntry> {
             return;
         }
         writer.write(entries);
+        replace(file, temporary);
+    }
+
+    /** Moves a file into place, so that a power loss leaves its old or its new content. */
+    static void replace(Path file, Path temporary) throws IOException {
         flush(temporary);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         flush(file.getParent());

@@ -34,6 +34,7 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
     private final DefaultMessageStore store;
     private final MessageStoreConfig config;
     private final MetadataGate metadata;
+    private final CoveredProgress progress;
     private final DurableEpochFile epochFile;
     private final Field epochCache =
             ReplicationGuard.field(AutoSwitchHAService.class, "epochCache");
@@ -58,9 +59,11 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
                         this::awaitReplication,
                         broker.getTimerCheckpoint(),
                         () -> broker.getTimerMessageStore().syncLastReadTimeMs());
+        MetadataCopy master = new MetadataCopy(broker);
+        progress = new CoveredProgress(broker, timers, master);
         metadata =
                 new MetadataGate(
-                        new MetadataCopy(broker),
+                        master,
                         task -> new Thread(task, "rmq-metadata").start(),
                         line -> System.out.println("rmq-agent: " + line));
     }
@@ -82,26 +85,27 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
         broker.getBrokerOuterAPI()
                 .registerRPCHook(new ProposalCheck(electable, this::connected, unfencedMinimum));
         super.start();
+
+        Thread saver = new Thread(progress, "rmq-progress");
+        saver.setDaemon(true);
+        saver.start();
     }
 
     @Override
     public boolean changeToMaster(int epoch) throws RocksDBException {
         acceptsReplicas = true;
         metadata.onElected();
-        timers.onElected();
         // Only a rebuild writes epoch 0.
-        boolean isRebuilt = getLastEpoch() == 0;
-        boolean hasChanged = super.changeToMaster(epoch);
-        if (isRebuilt) {
-            OffsetsPastEnd.lower(broker);
-        }
-        return hasChanged;
+        progress.onElected(getLastEpoch() == 0);
+        timers.onElected();
+        return super.changeToMaster(epoch);
     }
 
     @Override
     public boolean changeToSlave(String master, int epoch, Long brokerId) {
         acceptsReplicas = false;
         timers.onDemoted();
+        progress.onDemoted();
         if (getHAClient() == null && epoch >= getLastEpoch()) {
             PromptHaClient.install(this, brokerId, metadata);
         }

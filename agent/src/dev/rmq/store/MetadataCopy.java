@@ -11,12 +11,14 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.body.HARuntimeInfo;
 import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.ha.HAClient;
+import org.apache.rocketmq.store.ha.HAConnectionState;
 
 import java.io.IOException;
 import java.util.Map;
 
 /** Copies a master's topics, consumer groups, offsets and ACL users to this broker's store. */
-final class MetadataCopy implements MetadataGate.Copy {
+final class MetadataCopy implements MetadataGate.Copy, CoveredProgress.Replica {
     private static final int TIMEOUT_MS = 10_000;
 
     private final BrokerController broker;
@@ -26,12 +28,33 @@ final class MetadataCopy implements MetadataGate.Copy {
     }
 
     @Override
-    public void from(String master) throws Exception {
-        // The address can be a former master's, which may itself have a new volume.
-        byte[] status = read(master, RequestCode.GET_BROKER_HA_STATUS);
-        if (!HARuntimeInfo.decode(status, HARuntimeInfo.class).isMaster()) {
+    public boolean isCopying() {
+        HAClient client = broker.getMessageStore().getHaService().getHAClient();
+        return client != null
+                && client.getCurrentState() == HAConnectionState.TRANSFER
+                && broker.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE;
+    }
+
+    @Override
+    public long masterEnd() throws Exception {
+        HAClient client = broker.getMessageStore().getHaService().getHAClient();
+        String master = PromptHaClient.brokerAt(client, client.getHaMasterAddress());
+        return requireMaster(master).getMasterCommitLogMaxOffset();
+    }
+
+    /** The address can be a former master's, which may itself have a new volume. */
+    private HARuntimeInfo requireMaster(String master) throws Exception {
+        byte[] body = read(master, RequestCode.GET_BROKER_HA_STATUS);
+        HARuntimeInfo status = HARuntimeInfo.decode(body, HARuntimeInfo.class);
+        if (!status.isMaster()) {
             throw new IOException("it is not the master");
         }
+        return status;
+    }
+
+    @Override
+    public void from(String master) throws Exception {
+        requireMaster(master);
         BrokerOuterAPI api = broker.getBrokerOuterAPI();
         Map<String, ?> topics = api.getAllTopicConfig(master).getTopicConfigTable();
         Map<String, ?> groups =

@@ -2,6 +2,7 @@ package dev.rmq.store;
 
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.ha.HAClient;
 import org.apache.rocketmq.store.ha.HAConnectionState;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
@@ -88,7 +89,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
         // The master closes a connection that is silent for the whole interval.
         long reconnectAt = now() + config.getHaHousekeepingInterval() / 2;
         while (!metadata.isOpen(
-                brokerAt(haAddress), epochs.getEntrySize() == 0, connectedAt, now())) {
+                brokerAt(this, haAddress), epochs.getEntrySize() == 0, connectedAt, now())) {
             waitForRunning(POLL_MS);
             // The coordinator clears the address for a moment to wake this thread.
             String wanted = getHaMasterAddress();
@@ -101,8 +102,8 @@ final class PromptHaClient extends AutoSwitchHAClient {
     }
 
     /** The master's advertised host may not be reachable yet, for example a new load balancer. */
-    private String brokerAt(String haAddress) {
-        String advertised = getMasterAddress();
+    static String brokerAt(HAClient client, String haAddress) {
+        String advertised = client.getMasterAddress();
         return haAddress.substring(0, haAddress.lastIndexOf(':'))
                 + advertised.substring(advertised.lastIndexOf(':'));
     }

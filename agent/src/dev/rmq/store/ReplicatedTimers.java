@@ -45,11 +45,31 @@ final class ReplicatedTimers implements NettyRequestProcessor {
 
     synchronized void onDemoted() {
         if (replicated != null) {
-            checkpoint.setLastReadTimeMs(replicated.getLastReadTimeMs());
-            checkpoint.setMasterTimerQueueOffset(replicated.getMasterTimerQueueOffset());
+            rewind(replicated.getLastReadTimeMs(), replicated.getMasterTimerQueueOffset());
             replicated = null;
-            onRewind.run();
         }
+    }
+
+    /** Returns the present progress as one line, which is empty if timers are disabled. */
+    String progress() {
+        return checkpoint == null
+                ? ""
+                : checkpoint.getLastReadTimeMs() + " " + checkpoint.getMasterTimerQueueOffset();
+    }
+
+    /** Returns to a result of {@link #progress}, and saves it. */
+    void rewind(String progress) {
+        if (checkpoint != null && !progress.isEmpty()) {
+            String[] numbers = progress.split(" ");
+            rewind(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
+            checkpoint.flush();
+        }
+    }
+
+    private void rewind(long readTimeMillis, long queueOffset) {
+        checkpoint.setLastReadTimeMs(readTimeMillis);
+        checkpoint.setMasterTimerQueueOffset(queueOffset);
+        onRewind.run();
     }
 
     /** Handles a replica's request for the progress. */

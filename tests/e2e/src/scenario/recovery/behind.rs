@@ -1,12 +1,11 @@
 //! One of two groups loses its in-sync brokers, and is rebuilt from a replica that had fallen behind.
 
-use std::fs;
 use std::thread::sleep;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
 
-use super::{JAVA, Recovery, TIMEOUT, broker, ensure_stored, now_ms, store_of, stored_numbers};
+use super::{JAVA, Recovery, TIMEOUT, broker, ensure_stored, now_ms, stored_numbers};
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -38,13 +37,10 @@ pub const SCENARIO: Scenario = Scenario {
 const WORKLOAD: Workload =
     Workload(&[Part(JAVA.0, &["normal", "delayed", "timer", "transactional", "retried", "dead-lettered"])]);
 const SETTINGS: &str = "version=5.5.1,broker.groups=2,proxy.enabled=false";
-const OFFSETS_FILE: &str = "config/consumerOffset.json";
+const REPLICATION_PORT: u16 = 10912;
 
 /// How long the survivor misses messages.
-const LAG: Duration = Duration::from_secs(30);
-
-/// A transaction's commit and a dead letter follow the acknowledgement, and can be among the unreplicated messages.
-const FOLLOW_UP_MS: u64 = 2000;
+const LAG: Duration = Duration::from_secs(45);
 
 fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     let recovery = Recovery::install(harness, WORKLOAD, &BROKER_GROUPS, SETTINGS, measured)?;
@@ -57,17 +53,13 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     let survivor = release.pod(&broker(u32::from(master.name == broker(0))))?;
     let lost: Vec<String> = (0..3).map(broker).filter(|name| *name != survivor.name).collect();
     let behind_ms = now_ms()?;
-    survivor.keep_down()?;
-    sleep(LAG);
-    // The sidecar of a lagging replica still copies the master's offsets.
-    fs::copy(store_of(&master)?.join(OFFSETS_FILE), store_of(&survivor)?.join(OFFSETS_FILE))?;
-
-    log_progress(&format!("{lost:?} are lost"));
-    for name in &lost {
-        release.pod(name)?.keep_down()?;
-    }
+    // The survivor gets no more messages, but still copies the master's offsets and its other progress.
+    survivor.host()?.with_blocked_port(REPLICATION_PORT, || {
+        sleep(LAG);
+        log_progress(&format!("{lost:?} are lost"));
+        lost.iter().try_for_each(|name| release.pod(name)?.keep_down())
+    })?;
     let lost_ms = now_ms()?;
-    survivor.allow_restart();
     wait_for("a group without a master", TIMEOUT, || {
         Ok((survivor.snapshot().is_running && recovery.step("state", &[])?.contains("#MasterAddr\tnull")).then_some(()))
     })?;
@@ -80,13 +72,13 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     ensure_no_offset_past_end(release)?;
     let mut after = recovery.start_applications(release, WORKLOAD)?;
     let reader = Traffic::connect_to_topic(release, "normal", &recovery.client()?)?;
-    let replicated = ensure_stored(&reader, &mut history, WORKLOAD, &(0..behind_ms - FOLLOW_UP_MS))?;
-    let meanwhile = ensure_stored(&reader, &mut history, WORKLOAD, &(lost_ms..stopped_ms - FOLLOW_UP_MS))?;
+    let replicated = ensure_stored(&reader, &mut history, WORKLOAD, &(0..behind_ms))?;
+    let meanwhile = ensure_stored(&reader, &mut history, WORKLOAD, &(lost_ms..stopped_ms))?;
     let unreplicated = history.acknowledged_numbers("normal", &(behind_ms..lost_ms))?;
     let missing = unreplicated.difference(&stored_numbers(&reader, "normal")?).count();
     let result = format!(
         "all {replicated} earlier messages and {meanwhile} sent to the other group remain; of {} normal messages sent \
-         to both groups while the survivor was down, {missing} are lost",
+         to both groups while the survivor was behind, {missing} are lost",
         unreplicated.len()
     );
     log_note(measured, result.clone());

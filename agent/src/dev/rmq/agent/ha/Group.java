@@ -102,7 +102,7 @@ public final class Group {
     }
 
     /** Returns the Pod's name for the log, or the address of a broker that is not a member. */
-    String podOf(String advertised) {
+    public String podOf(String advertised) {
         Member member = find(advertised);
         return member == null ? advertised : member.pod;
     }

@@ -70,7 +70,7 @@ final class BrokerStore {
 
     /** Returns true if no broker has joined a group with this store. */
     boolean isNew() throws IOException {
-        return !hasAppliedForId() && read(epochs).isEmpty() && !hasMessages();
+        return !hasAppliedForId() && read(epochs).isEmpty() && !hasMessages() && !end().isDamaged;
     }
 
     private CommitLogEnd end() throws IOException {
@@ -83,16 +83,17 @@ final class BrokerStore {
     /** Returns the facts by which an operator chooses a store. */
     String summary() throws IOException {
         if (!hasMessages()) {
-            return "no messages";
+            return end().isDamaged ? "unknown, because the log is damaged" : "no messages";
         }
         Matcher epoch = LAST_EPOCH.matcher(read(epochs));
         String rebuild = marker().split("@")[0];
         return String.format(
-                "last epoch %s, log length %s, newest message %s%s",
+                "last epoch %s, log length %s, newest message %s%s%s",
                 epoch.find() ? epoch.group(1) : "unknown",
                 end().offset,
                 Instant.ofEpochMilli(end().storeTime),
-                rebuild.isEmpty() ? "" : ", rebuild " + rebuild);
+                rebuild.isEmpty() ? "" : ", rebuild " + rebuild,
+                end().isDamaged ? ", followed by a damaged file" : "");
     }
 
     /**

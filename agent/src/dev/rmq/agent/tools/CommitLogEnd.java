@@ -30,6 +30,9 @@ final class CommitLogEnd {
     /** When the master stored that record, in Unix milliseconds. */
     long storeTime;
 
+    /** True if a file starts with data that is not a record. */
+    boolean isDamaged;
+
     CommitLogEnd(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             return;
@@ -53,6 +56,7 @@ final class CommitLogEnd {
 
     private void scan(Path file, long start) throws IOException {
         long end = start + Files.size(file);
+        isDamaged |= end > start && end < start + HEADER_BYTES;
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         try (DataInputStream input =
                 new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
@@ -64,6 +68,7 @@ final class CommitLogEnd {
                         || header.getLong(PHYSICAL_OFFSET) != position
                         || size < HEADER_BYTES
                         || position + size > end) {
+                    isDamaged |= position == start && (size != 0 || magic != 0);
                     return;
                 }
                 if (input.skipBytes(size - HEADER_BYTES) != size - HEADER_BYTES) {

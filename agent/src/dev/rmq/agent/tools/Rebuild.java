@@ -8,8 +8,8 @@ import dev.rmq.agent.remoting.Response;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -99,7 +99,11 @@ final class Rebuild {
                             + " Choose the survivor again, and give broker.rebuild a new id.",
                     id, group.name);
         }
-        List<String> running = runningPeers();
+        Registry registry = new Registry(context, group.nameServers, group.cluster);
+        if (!registry.isKnown) {
+            return "no name server responds, so it is unknown whether other brokers still run.";
+        }
+        Set<String> running = runningPeers(registry);
         if (!running.isEmpty()) {
             return "these brokers still run, and their Pods must be deleted: "
                     + String.join(", ", running);
@@ -120,9 +124,12 @@ final class Rebuild {
         return START;
     }
 
-    /** A broker on an unreachable node is not listed. The guide says to power that node off. */
-    private List<String> runningPeers() {
-        List<String> running = new ArrayList<>();
+    /** The name servers also list a broker that this Pod cannot resolve or reach. */
+    private Set<String> runningPeers(Registry registry) {
+        Set<String> running = new TreeSet<>();
+        for (String address : registry.addresses(group.name)) {
+            running.add(group.podOf(address));
+        }
         for (Member member : group.members) {
             if (!member.pod.equals(group.self.pod)
                     && context.attempt(member.address, new Request(RequestCode.TCP_PROBE))
@@ -152,8 +159,9 @@ final class Rebuild {
     }
 
     private String join(ControllerState controllers) throws IOException {
+        boolean isSurvivorMaster = group.podOf(controllers.master()).equals(from);
         boolean isPastFirstElection =
-                controllers.epoch() > 1 || controllers.epoch() == 1 && isFrom(controllers.master());
+                controllers.epoch() > 1 || controllers.epoch() == 1 && isSurvivorMaster;
         if (!isPastFirstElection) {
             return survivorGoesFirst();
         }
@@ -169,15 +177,6 @@ final class Rebuild {
         return START;
     }
 
-    private boolean isFrom(String advertised) {
-        for (Member member : group.members) {
-            if (member.pod.equals(from)) {
-                return member.advertised.equals(advertised);
-            }
-        }
-        return false;
-    }
-
     private String survivorGoesFirst() {
         return from + " must become master first.";
     }
@@ -188,14 +187,14 @@ final class Rebuild {
 
     private Failure emptySurvivor() throws IOException {
         return refusal(
-                "%s has no messages, so %s cannot be the survivor. Name another Pod in"
+                "%s has no readable message, so %s cannot be the survivor. Name another Pod in"
                         + " broker.rebuild.",
                 volume, from);
     }
 
     private Failure refusal(String format, Object... arguments) throws IOException {
         printSummary();
-        return new Failure(String.format(format, arguments) + " No store was changed. " + GUIDE);
+        return new Failure(String.format(format, arguments) + " This store is unchanged. " + GUIDE);
     }
 
     /** The {@code inspect} command cannot run in a Pod that this container holds back. */

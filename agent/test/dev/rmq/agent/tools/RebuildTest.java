@@ -2,6 +2,7 @@ package dev.rmq.agent.tools;
 
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_APPLY_BROKER_ID;
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_GET_SYNC_STATE_DATA;
+import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static dev.rmq.agent.remoting.RequestCode.TCP_PROBE;
 
 import static org.junit.Assert.assertEquals;
@@ -65,6 +66,7 @@ public class RebuildTest {
         records.clear();
         epoch = 0;
         setValue(2, "first");
+        cluster.register("names:9876");
         cluster.handle("leader:9878", CONTROLLER_GET_SYNC_STATE_DATA, request -> state());
         cluster.handle(
                 "leader:9878",
@@ -155,6 +157,7 @@ public class RebuildTest {
         config.setProperty("brokerIP1", "b-" + pod);
         config.setProperty("brokerIP2", "b-" + pod);
         config.setProperty("controllerAddr", "follower:9878;leader:9878");
+        config.setProperty("namesrvAddr", "names:9876");
         config.setProperty("storePathRootDir", stores[pod].toString());
         return config;
     }
@@ -211,11 +214,33 @@ public class RebuildTest {
     }
 
     @Test
+    public void aDamagedLogIsNotEmpty() throws IOException {
+        String file = String.format("commitlog/%020d", 2000);
+        for (String content : new String[] {"short", String.format("%1000s", "long")}) {
+            write(stores[0], file, content);
+            assertTrue(new BrokerStore(config(0)).summary().endsWith("by a damaged file"));
+
+            stores[1] = folder.newFolder().toPath();
+            Files.createDirectory(stores[1].resolve("commitlog"));
+            write(stores[1], file, content);
+            assertTrue(new BrokerStore(config(1)).summary().startsWith("unknown, "));
+            assertFalse(new BrokerStore(config(1)).isNew());
+        }
+    }
+
+    @Test
     public void theSurvivorNeedsALeaderAndNoRunningPeer() throws IOException {
         cluster.handle("b-0:10911", TCP_PROBE, request -> Response.of(Response.Outcome.ANSWERED));
         assertInit(2, Result.WAITS, "must be deleted: b-0\n");
 
         cluster.timeOut("b-0:10911", TCP_PROBE);
+        cluster.register("names:9876", "b 0:\"b-1:10911\"", "other");
+        assertInit(2, Result.WAITS, "must be deleted: b-1\n");
+
+        cluster.timeOut("names:9876", GET_BROKER_CLUSTER_INFO);
+        assertInit(2, Result.WAITS, "no name server responds");
+
+        cluster.register("names:9876", "other");
         cluster.reject("leader:9878", CONTROLLER_APPLY_BROKER_ID);
         assertInit(2, Result.WAITS, "rejected the request");
 
@@ -226,7 +251,7 @@ public class RebuildTest {
     @Test
     public void anEmptySurvivorHoldsTheWholeGroupBack() throws IOException {
         stores[2] = folder.newFolder().toPath();
-        assertInit(2, Result.FAILS, "PVC store-b-2 has no messages");
+        assertInit(2, Result.FAILS, "PVC store-b-2 has no readable message");
         assertInit(0, Result.WAITS, "b-2 must become master first");
     }
 

@@ -1,0 +1,145 @@
+package dev.rmq.store;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
+import org.apache.rocketmq.common.BrokerConfig;
+import org.apache.rocketmq.remoting.netty.NettyClientConfig;
+import org.apache.rocketmq.remoting.netty.NettyServerConfig;
+import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+import java.lang.reflect.Proxy;
+import java.util.Random;
+
+/** In this model, progress N stands for writes up to the log offset N. */
+public class CoveredProgressTest implements CoveredProgress.Replica {
+    @Rule public final TemporaryFolder root = new TemporaryFolder();
+
+    private final TimerCheckpoint checkpoint = new TimerCheckpoint();
+    private BrokerController broker;
+    private CoveredProgress progress;
+    private long ownEnd;
+    private long masterEnd;
+    private boolean isCopying;
+
+    @Before
+    public void setUp() throws Exception {
+        MessageStoreConfig config = new MessageStoreConfig();
+        config.setStorePathRootDir(root.newFolder().getPath());
+        Object store =
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {MessageStore.class},
+                        (proxy, method, arguments) -> {
+                            if (method.getReturnType() == MessageStoreConfig.class) {
+                                return config;
+                            }
+                            return method.getName().startsWith("getMax") ? ownEnd : 0L;
+                        });
+        broker =
+                new BrokerController(
+                        new BrokerConfig(),
+                        new NettyServerConfig(),
+                        new NettyClientConfig(),
+                        config) {
+                    private final ReplicatedSchedule schedule =
+                            new ReplicatedSchedule(this, () -> false);
+
+                    @Override
+                    public MessageStore getMessageStore() {
+                        return (MessageStore) store;
+                    }
+
+                    @Override
+                    public ScheduleMessageService getScheduleMessageService() {
+                        return schedule;
+                    }
+                };
+        ownEnd = 0;
+        isCopying = true;
+        copyProgress(0);
+        progress =
+                new CoveredProgress(
+                        broker, new ReplicatedTimers(null, null, checkpoint, () -> {}), this);
+        progress.onDemoted();
+    }
+
+    @Override
+    public boolean isCopying() {
+        return isCopying;
+    }
+
+    @Override
+    public long masterEnd() {
+        return masterEnd;
+    }
+
+    private void copyProgress(long value) {
+        masterEnd = value;
+        checkpoint.setLastReadTimeMs(value);
+        broker.getConsumerOffsetManager().commitOffset("master", "g", "t", 0, value);
+        broker.getScheduleMessageService().decode("{\"offsetTable\":{\"1\":" + value + "}}");
+    }
+
+    /** Returns the progress, which must be the same for all three kinds. */
+    private long elect(boolean isRebuilt) {
+        progress.onElected(isRebuilt);
+        long offset = broker.getConsumerOffsetManager().queryOffset("g", "t", 0);
+        assertEquals(offset, checkpoint.getLastReadTimeMs());
+        assertEquals(offset, (long) broker.getScheduleMessageService().getOffsetTable().get(1));
+        return offset;
+    }
+
+    @Test
+    public void aRebuildReturnsToRecentProgressThatTheLogCovers() throws Exception {
+        for (int seed = 0; seed < 10; seed++) {
+            setUp();
+            Random random = new Random(seed);
+            int lagsFrom = 20 + random.nextInt(30);
+            for (int second = 1; second <= 60; second++) {
+                copyProgress(second);
+                if (second < lagsFrom) {
+                    ownEnd = Math.max(ownEnd, second - random.nextInt(3));
+                }
+                isCopying = second < lagsFrom || random.nextBoolean();
+                progress.poll();
+            }
+
+            long rewound = elect(true);
+            assertTrue(rewound + " for " + ownEnd, rewound <= ownEnd && rewound >= ownEnd - 15);
+        }
+    }
+
+    @Test
+    public void aMasterKeepsItsOwnProgress() {
+        ownEnd = 9;
+        copyProgress(9);
+        assertEquals(9, elect(false));
+        assertEquals(9, elect(true));
+    }
+
+    @Test
+    public void anOffsetThatWasNeverCoveredReturnsToTheStartOfItsQueue() {
+        ownEnd = 9;
+        broker.getConsumerOffsetManager().commitOffset("master", "new", "t", 0, 5);
+        elect(true);
+        assertEquals(0, broker.getConsumerOffsetManager().queryOffset("new", "t", 0));
+    }
+
+    @Test
+    public void anOffsetOfAMasterEndsWithItsQueue() {
+        progress.onElected(false);
+        ownEnd = 4;
+        copyProgress(9);
+        progress.onElected(true);
+        assertEquals(4, broker.getConsumerOffsetManager().queryOffset("g", "t", 0));
+    }
+}
