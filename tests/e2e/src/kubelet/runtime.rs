@@ -12,7 +12,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 use nix::mount::{MntFlags, MsFlags, mount, umount2};
-use nix::unistd::{chdir, pivot_root, sethostname};
+use nix::unistd::{chdir, pivot_root, sethostname, setsid};
 use serde::{Deserialize, Serialize};
 
 use super::image::ImageContent;
@@ -95,6 +95,8 @@ pub fn exec_container(file: &Path, extra_args: &[String]) -> Result<()> {
     let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     let mut config: ContainerConfig = serde_json::from_str(&text).context("no description of a container")?;
     config.command_line.extend_from_slice(extra_args);
+    // With the kernel's `autogroup` scheduling, a session has its own share of the CPU, as a container's cgroup has.
+    setsid().context("cannot start a session")?;
     sethostname(&config.hostname)?;
     build_root_filesystem(&config)?;
     pivot_to_root(&config)?;

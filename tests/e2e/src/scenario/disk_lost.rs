@@ -43,8 +43,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
     ensure_safe_to_replace(&guide.step_output("status")?)?;
-    // Step `anew` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
-    guide.run_steps(&["anew", "over"])?;
+    // Step `replace` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
+    guide.run_steps(&["replace", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
     // Kill up to two masters, so that the resynced broker is elected.
     let mut killed_masters = vec![faults::kill_master(&release, BROKER_GROUP)?];

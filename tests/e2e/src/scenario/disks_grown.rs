@@ -51,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for pod in release.pods("broker") {
         let status = guide.run_edited(DISK_GUIDE_PATH, "status", &[])?;
         Assertion::Commands.check(status.contains("3 of 3"), || status.clone())?;
-        guide.run_edited(DISK_GUIDE_PATH, "anew", &[("rocketmq-broker-1", &pod.name)])?;
+        guide.run_edited(DISK_GUIDE_PATH, "replace", &[("rocketmq-broker-1", &pod.name)])?;
         guide.run_edited(DISK_GUIDE_PATH, "over", &[])?;
     }
     guide.run_steps(&["over"])?;
