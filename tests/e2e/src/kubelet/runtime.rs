@@ -73,6 +73,8 @@ impl Identity {
     /// Wraps a command line in `setpriv`, so that it runs with this identity.
     pub fn command(&self, command_line: &[String]) -> Command {
         let mut command = Command::new("/usr/bin/setpriv");
+        // A change of the user would clear the signal by which `unshare --kill-child` ends the container.
+        command.arg("--pdeathsig=keep");
         command.arg(format!("--reuid={}", self.user)).arg(format!("--regid={}", self.group));
         let groups: Vec<String> = self.groups.iter().map(u32::to_string).collect();
         match groups[..] {

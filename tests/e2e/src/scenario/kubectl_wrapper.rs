@@ -33,10 +33,11 @@ case "$verb $namespace $target $container" in
 
 /// Writes the program `kubectl` into `dir`. It knows the containers that exist now.
 pub fn install(testbed: &Testbed, namespace: &str, dir: &Path) -> Result<()> {
+    let log_dir = std::path::absolute(testbed.kubelet.log_dir())?;
     let mut script = PARSE_ARGUMENTS.to_owned();
     for pod in testbed.kubelet.pods(namespace).iter().filter(|pod| !pod.is_deleted()) {
         for (container, handle) in pod.snapshot().containers {
-            let log = log_path(&testbed.kubelet.log_dir(), namespace, &pod.name, &container);
+            let log = log_path(&log_dir, namespace, &pod.name, &container);
             let logs = patterns("logs", pod, &container);
             writeln!(script, "{logs}) exec tail -n \"$lines\" {} ;;", shell_quote(log.as_os_str()))?;
 
