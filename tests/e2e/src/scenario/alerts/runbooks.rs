@@ -246,7 +246,7 @@ impl OnCall<'_> {
         let volume = json!({"name": "rmq-agent", "configMap": {"name": self.create_old_agent()?}});
         let old_agent = json!({
             "target": {"kind": "Deployment", "name": "rocketmq-proxy"},
-            "merge": {"spec": {"template": {"spec": {"volumes": [volume]}}}},
+            "strategic": {"spec": {"template": {"spec": {"volumes": [volume]}}}},
         });
         self.release.add_secret("unguarded", &json!({"broker.conf": "allAckInSyncStateSet=false\n"}))?;
         let before = faults::pod_restart_counts(self.release);
