@@ -100,6 +100,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .flatten()
         .copied()
         .chain((*cluster.mode == Mode::Controller).then_some(CONSUMER_EXPIRY))
+        .chain(cluster.proxies.is_some().then_some(ACK_QUEUE_WAIT))
         .chain(cluster.broker_pool_sizes())
         .chain(cluster.expects_replication_guard().then_some(GUARD_MARKER))
         .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
@@ -160,6 +161,12 @@ const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess"
 ///
 /// A broker lists a reconnected consumer once per connection, so some queues have no consumer until the old one expires.
 const CONSUMER_EXPIRY: (&str, &str) = ("channelExpiredTimeout", "70000");
+
+/// Rejects a queued acknowledgement before its proxy gives up on it, which takes 2 s.
+///
+/// With the default of 3 s, an overloaded broker answers every acknowledgement too late. gRPC clients repeat them all,
+/// which sustains the overload.
+const ACK_QUEUE_WAIT: (&str, &str) = ("waitTimeMillsInAckQueue", "1000");
 
 /// The broker.conf keys that every broker gets, to replace a harmful default or to make a setting explicit.
 ///

@@ -636,7 +636,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "596e93bab7b3ab314fcaf87772239ff092e44bf5281ea6f527e462bbd00e1c52"
+  # SHA-256: eabb057df42af3b07bf307e68786595b003d28ac2ca404e2f570a074a8ccc71f
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -697,6 +697,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
@@ -740,6 +741,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
@@ -783,6 +785,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rmq.broker.logback.xml: |
@@ -1060,7 +1063,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "7347017d5ce51aa71c3fb4c8bb91e8c2"
+        rmq.dev/config-checksum: "3c4916757ddcb7225b59cf2828fc7ee6"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

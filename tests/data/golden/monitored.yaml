@@ -604,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "596e93bab7b3ab314fcaf87772239ff092e44bf5281ea6f527e462bbd00e1c52"
+  # SHA-256: eabb057df42af3b07bf307e68786595b003d28ac2ca404e2f570a074a8ccc71f
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -665,6 +665,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
@@ -708,6 +709,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
@@ -751,6 +753,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
     deleteFileBatchMax=2
   rmq.broker.logback.xml: |
@@ -876,7 +879,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: e3ecf865ccf2135db06dea5cb0d789a0
+        rmq.dev/config-checksum: "1321801b03a0cd456227b9f577caecd0"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -666,7 +666,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "596e93bab7b3ab314fcaf87772239ff092e44bf5281ea6f527e462bbd00e1c52"
+  # SHA-256: eabb057df42af3b07bf307e68786595b003d28ac2ca404e2f570a074a8ccc71f
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -756,6 +756,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
@@ -805,6 +806,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
@@ -854,6 +856,7 @@ data:
     timerFlushIntervalMs=5000
     transactionCheckMax=120
     transactionMetricFlushInterval=3000
+    waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
@@ -980,7 +983,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: c214705197ea36e3a5873b278cbae133
+        rmq.dev/config-checksum: dd806a03fa8fe3cc1c5ecdd2c591f89f
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

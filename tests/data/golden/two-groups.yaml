@@ -604,7 +604,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: "596e93bab7b3ab314fcaf87772239ff092e44bf5281ea6f527e462bbd00e1c52"
+  # SHA-256: eabb057df42af3b07bf307e68786595b003d28ac2ca404e2f570a074a8ccc71f
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---

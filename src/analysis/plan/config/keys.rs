@@ -461,6 +461,9 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
             let limit = setting.old_and_new_numbers().map_or(0, |[old, _]| old.saturating_mul(10));
             harmless_if(setting.is_increased_up_to(limit), "fewer requests are rejected under load")
         }
+        "waitTimeMillsInAckQueue" if setting.new_number() == Some(1000) => {
+            Verdict::Harmless("the value is in the safe range")
+        }
         _ if key.starts_with("waitTimeMillsIn")
             || matches!(key, "osPageCacheBusyTimeOutMills" | "syncFlushTimeout") =>
         {

@@ -16,8 +16,9 @@ type BuildJar = fn() -> Result<Vec<u8>>;
 const JARS: [(&str, BuildJar); 3] =
     [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector), ("rmq-acl.jar", build_acl_provider)];
 
-/// The agent's entry class. It loads all other classes from a nested jar, which is compressed as a whole.
-const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
+/// The two entry classes, and the interface that their class loaders share. All others are in a nested jar.
+const OUTER_CLASS_PATHS: [&str; 3] =
+    ["dev/rmq/agent/Launcher.class", "dev/rmq/store/GuardLoader.class", "dev/rmq/agent/ha/Relay.class"];
 const NESTED_JAR_PATH: &str = "dev/rmq/agent/classes.jar";
 
 /// The file through which RocketMQ's `ServiceProvider` finds the replication guard.
@@ -59,17 +60,18 @@ pub fn verify_committed_jars() -> Result<()> {
     Ok(())
 }
 
-/// Builds the agent's jar: the manifest, the launcher, the replication guard, and a nested jar with all other classes.
-/// The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
+/// Builds the agent's jar. The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
 fn build_agent() -> Result<Vec<u8>> {
-    let entries = class_entries(compile::compile_agent_classes)?;
-    let (launcher, mut nested): (Vec<_>, Vec<_>) =
-        entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
+    let mut entries = class_entries(compile::compile_agent_classes)?;
+    entries.extend(class_entries(compile::compile_replication_guard_classes)?);
+    entries.sort();
+    entries.dedup();
+
+    let (entry_classes, nested): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|(name, _)| OUTER_CLASS_PATHS.contains(&name.as_str()));
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
-    outer.extend(launcher);
+    outer.extend(entry_classes);
     outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
-    outer.extend(class_entries(compile::compile_replication_guard_classes)?);
-    nested.retain(|(name, _)| outer.iter().all(|(shared, _)| shared != name));
     outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
     zip::build_archive(&outer, Method::Deflated)
 }

@@ -15,8 +15,8 @@ import java.util.Random;
  * -javaagent:rmq-agent.jar=broker[,election][,forward]} or {@code =proxy}.
  *
  * <p>It starts daemon threads that use the server's port like any client. They link to no RocketMQ
- * class, and an error in them does not stop the server. The option also puts {@code dev.rmq.store}
- * and {@code dev.rmq.forward} on the class path. With {@code =classes}, it does only that.
+ * class, and an error in them does not stop the server. The option also puts {@code
+ * dev.rmq.store.GuardLoader} on the class path. With {@code =classes}, it does only that.
  */
 public final class JavaAgent {
     private static final int RETRY_MS = 2000;

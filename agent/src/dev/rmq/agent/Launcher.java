@@ -11,13 +11,17 @@ import java.util.zip.ZipInputStream;
  * The jar's entry point. It loads all other classes from the nested {@code classes.jar}.
  *
  * <p>Classes that are compressed together are a third smaller, and every rendered manifest and the
- * web UI contain the jar. They are also separate from the class path of RocketMQ's servers.
+ * web UI contain the jar. Only {@link #loadWithServerClasses} lets them see RocketMQ's classes.
  */
 public final class Launcher extends ClassLoader {
     private final Map<String, byte[]> classes = new HashMap<>();
 
     private Launcher() throws IOException {
-        super(getSystemClassLoader().getParent());
+        this(getSystemClassLoader().getParent());
+    }
+
+    private Launcher(ClassLoader parent) throws IOException {
+        super(parent);
         byte[] buffer = new byte[8192];
         try (ZipInputStream jar =
                 new ZipInputStream(Launcher.class.getResourceAsStream("classes.jar"))) {
@@ -45,6 +49,12 @@ public final class Launcher extends ClassLoader {
                 .loadClass("dev.rmq.agent.JavaAgent")
                 .getMethod("premain", String.class)
                 .invoke(null, options);
+    }
+
+    /** Loads a class that links to those of the server in this JVM. */
+    public static Class<?> loadWithServerClasses(String name)
+            throws IOException, ClassNotFoundException {
+        return new Launcher(getSystemClassLoader()).loadClass(name);
     }
 
     @Override

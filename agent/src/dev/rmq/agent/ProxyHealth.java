@@ -97,6 +97,14 @@ final class ProxyHealth {
         }
 
         try {
+            RepeatedWarnings warnings = new RepeatedWarnings();
+            Client.daemon(() -> warnings.watch(pod)).start();
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("gRPC consumers may stall after an overload: " + e);
+            isComplete = false;
+        }
+
+        try {
             ProxyInternals.label("rmq_agent_complete", String.valueOf(isComplete));
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             pod.log("cannot report the state of the agent: " + e);

@@ -25,6 +25,9 @@ final class CoveredProgress implements Runnable {
     private static final long POLL_NANOS = 1_000_000_000;
     private static final int POLLS_PER_CAPTURE = 10;
 
+    /** A single capture fails in many failovers. */
+    private static final int FAILURES_PER_REPORT = 3;
+
     /** This broker's connection to its master. */
     interface Replica {
         /** Returns true if this broker's log is a prefix of the master's, and follows it. */
@@ -47,7 +50,7 @@ final class CoveredProgress implements Runnable {
     private long requiredEnd;
     private int candidateTerm;
     private int pollsUntilCapture;
-    private boolean hasReportedFailure;
+    private int failedCaptures;
 
     CoveredProgress(BrokerController broker, ReplicatedTimers timers, Replica replica) {
         this.broker = broker;
@@ -86,9 +89,13 @@ final class CoveredProgress implements Runnable {
             // The end must be read after the progress.
             candidate = capture();
             requiredEnd = replica.masterEnd();
+            failedCaptures = 0;
         } catch (Exception | OutOfMemoryError e) {
             // The saved progress stays valid, and the next capture tries again.
             candidate = null;
+            if (++failedCaptures % FAILURES_PER_REPORT == 0) {
+                reportFailure(e);
+            }
         }
     }
 
@@ -135,11 +142,8 @@ final class CoveredProgress implements Runnable {
         }
     }
 
-    private void reportFailure(Exception cause) {
-        if (!hasReportedFailure) {
-            hasReportedFailure = true;
-            System.out.println("rmq-agent: cannot update " + file + ": " + cause);
-        }
+    private void reportFailure(Throwable cause) {
+        System.out.println("rmq-agent: cannot update " + file + ": " + cause);
     }
 
     private static void write(Path target, String progress) throws IOException {

@@ -16,6 +16,9 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.util.Random;
 
@@ -72,13 +75,32 @@ public class CoveredProgressTest implements CoveredProgress.Replica {
         progress.onDemoted();
     }
 
+    @Test
+    public void onlyALastingFailureIsReported() {
+        PrintStream stdout = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(log));
+        try {
+            masterEnd = -1;
+            for (int second = 0; second < 30; second++) {
+                assertEquals(second > 21, log.toString().contains("no answer"));
+                progress.poll();
+            }
+        } finally {
+            System.setOut(stdout);
+        }
+    }
+
     @Override
     public boolean isCopying() {
         return isCopying;
     }
 
     @Override
-    public long masterEnd() {
+    public long masterEnd() throws IOException {
+        if (masterEnd < 0) {
+            throw new IOException("no answer");
+        }
         return masterEnd;
     }
 

@@ -1,0 +1,82 @@
+package dev.rmq.store;
+
+import dev.rmq.agent.ha.Relay;
+import dev.rmq.forward.Forwarding;
+
+import org.apache.rocketmq.broker.BrokerController;
+
+import java.io.IOException;
+
+/** The agent's parts that use a broker's classes, such as the replication guard. */
+public final class BrokerParts {
+    private BrokerParts() {}
+
+    /** The broker starts without a part that fails, and the log says so. */
+    public static void install(BrokerController broker) {
+        try {
+            StoreRepair.flushAfterKill(broker.getMessageStoreConfig().getStorePathRootDir());
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("a flush of the recovered files", e);
+        }
+        boolean hasGuard = false;
+        if (broker.getBrokerConfig().isEnableControllerMode()) {
+            hasGuard = installGuard(broker);
+            report(broker, hasGuard);
+        }
+        try {
+            // A later hook replaces the topic of a delayed message.
+            broker.getMessageStore().getPutMessageHookList().add(0, new ClientWrites(hasGuard));
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("replication of sends that ask to skip it", e);
+        }
+        try {
+            IdleTransactions.install(broker);
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the fix for the spinning transaction thread", e);
+        }
+        try {
+            IdleCheckpoints.install(broker.getPopMessageProcessor().getPopBufferMergeService());
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            reportMissing("the fix for the idle scan of POP checkpoints", e);
+        }
+        try {
+            if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
+                new UserCopy(broker).atStartup();
+            }
+        } catch (Exception | LinkageError e) {
+            reportMissing("the ACL users of other brokers", e);
+        }
+        try {
+            if (Boolean.getBoolean(Relay.PROPERTY)) {
+                Forwarding.install(broker);
+                System.out.println("rmq-agent: forwarding is enabled");
+            }
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            reportMissing("forwarding", e);
+        }
+    }
+
+    private static void reportMissing(String part, Throwable cause) {
+        System.out.println("rmq-agent: starting without " + part + ": " + cause);
+    }
+
+    private static boolean installGuard(BrokerController broker) {
+        try {
+            ReplicationGuard.install(broker);
+            System.out.println("rmq-agent: the replication guard is active");
+            return true;
+        } catch (IOException | ReflectiveOperationException | LinkageError | RuntimeException e) {
+            System.out.println("rmq-agent: cannot install the replication guard: " + e);
+            return false;
+        }
+    }
+
+    private static void report(BrokerController broker, boolean isInstalled) {
+        try {
+            GuardStatus.onLoaded(broker.getConfiguration(), isInstalled);
+            GuardStatus.export(broker.getBrokerMetricsManager().getBrokerMeter());
+        } catch (LinkageError | RuntimeException e) {
+            System.out.println("rmq-agent: cannot report the state of the replication guard: " + e);
+        }
+    }
+}
