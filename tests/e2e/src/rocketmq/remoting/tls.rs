@@ -9,9 +9,12 @@ use anyhow::{Context, Result};
 
 use super::Response;
 
+/// A handshake takes seconds while two clusters share the cores.
+const MIN_TIMEOUT: Duration = Duration::from_secs(20);
+
 /// Sends a frame over TLS, without verifying the server's certificate.
 pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Response> {
-    let mut client = openssl_client_command(address, timeout);
+    let mut client = openssl_client_command(address, timeout.max(MIN_TIMEOUT));
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut stdin = child.stdin.take().context("a client without stdin")?;
     let stdout = child.stdout.as_mut().context("a client without stdout")?;
