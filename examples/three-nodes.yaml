@@ -40,4 +40,5 @@ console:
 
 metrics:
   exporter:
+    # This image is from a personal account. For production, build your own from apache/rocketmq-exporter.
     image: sawyerlan/rocketmq-exporter:0.0.2

@@ -85,6 +85,43 @@ fn argo_cd_needs_confirmation_to_prune_brokers() {
 }
 
 #[test]
+fn gitops_tools_keep_volumes_and_prune_jars_last() {
+    let annotation = |metadata: &Node, key: &str| {
+        metadata.get("metadata")?.get("annotations")?.get(key)?.as_str().map(str::to_owned)
+    };
+    let storage = "namesrv: {persistence: {enabled: true}}\nbroker: {groups: 2, persistence: {type: local}}\n\
+        nodes: [{name: a}, {name: b}, {name: c}]\nacl: {enabled: true, adminSecret: admin}\n";
+    for (values, is_protected, common) in [
+        ("", false, ""),
+        ("protectClaims: true", true, ""),
+        ("commonAnnotations: {argocd.argoproj.io/sync-options: Validate=false}", false, "Validate=false,"),
+    ] {
+        let (mut claims, mut volumes, mut jars) = (0, 0, 0);
+        for rendered in render_valid(&format!("{storage}{values}")).objects {
+            let object = parse_object(&rendered.text);
+            let options = annotation(&object, "argocd.argoproj.io/sync-options");
+            let templates = object.get("spec").and_then(|spec| spec.get("volumeClaimTemplates"));
+            for claim in templates.and_then(Node::as_sequence).into_iter().flatten() {
+                claims += 1;
+                let argo_cd = annotation(claim, "argocd.argoproj.io/sync-options");
+                let flux = annotation(claim, "kustomize.toolkit.fluxcd.io/prune");
+                assert_eq!(argo_cd.as_deref(), is_protected.then_some("Prune=false,Delete=false"));
+                assert_eq!(flux.as_deref(), is_protected.then_some("disabled"));
+            }
+            if rendered.kind == "PersistentVolume" {
+                volumes += 1;
+                assert_eq!(options, Some(format!("{common}Prune=false,Delete=false")));
+                assert_eq!(annotation(&object, "kustomize.toolkit.fluxcd.io/prune").as_deref(), Some("disabled"));
+            } else if object.get("binaryData").is_some() {
+                jars += 1;
+                assert_eq!(options, Some(format!("{common}PruneLast=true")));
+            }
+        }
+        assert_eq!((claims, volumes, jars), (4, 9, 2), "{values}");
+    }
+}
+
+#[test]
 fn proxies_use_the_max_message_size_of_the_brokers() {
     for (config, expected) in [
         ("", None),

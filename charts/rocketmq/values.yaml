@@ -17,6 +17,9 @@ version: "5.5.0"
 # # The time zone of all containers, as a tz database name. Expired messages are deleted at hour
 # # `deleteWhen` (default 04) in this zone; 04:00 UTC is noon in Beijing.
 # timezone: UTC
+# # Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster. See
+# # docs/guides/gitops.md.
+# protectClaims: true
 
 # # An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i.
 # # Required for local volumes, and for external clients that connect through nodes.

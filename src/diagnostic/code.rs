@@ -226,6 +226,9 @@ codes! {
     /// A patch removes a jar or script that Pods need, or `rmq` does not apply a part of a patch.
     /// Fix: add to lists instead of replacing them. To run without the agent, set `agent.enabled: false`.
     PATCH_REMOVES_JAR = 68 "patch-removes-jar";
+    /// Argo CD tracks the cluster by the label `app.kubernetes.io/instance`, so it can delete PVCs that lack protection.
+    /// Fix: set `application.resourceTrackingMethod: annotation` in `argocd-cm`, sync, and annotate the PVCs.
+    CLAIMS_UNPROTECTED = 69 "claims-unprotected";
     /// `rmq lint --production`: brokers enforce no ACL, so any client can read, write and delete messages.
     /// Fix: set `acl.enabled: true`, and remove `acl.enforce: false`.
     PRODUCTION_WITHOUT_ACL = 70 "production-without-acl";

@@ -11,6 +11,11 @@ pub(crate) const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
 /// The Node label that holds the region.
 pub(crate) const REGION_LABEL: &str = "topology.kubernetes.io/region";
 
+/// Returns the `minDomains` of Pods without a volume, which must be replaced and scaled while one zone is down.
+pub(crate) fn zones_for_proxies(zones: u32) -> u32 {
+    zones.saturating_sub(1).max(1)
+}
+
 /// Returns true if a topology spread constraint counts no Pods, and therefore spreads none. The scheduler treats an
 /// empty `labelSelector` like a missing one, unless `matchLabelKeys` adds to it.
 pub(crate) fn counts_no_pods(constraint: &Node) -> bool {

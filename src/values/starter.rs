@@ -80,6 +80,7 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
     writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
     writer.write_default("timezone");
+    writer.write_field("", "protectClaims", "true");
     writer.write_nodes(options);
     writer.out.push('\n');
     match zones {

@@ -21,6 +21,7 @@ fn cluster(pods: &[(&str, &str, &str)]) -> TempDir {
         .with_file("pods.json", json!({"items": items}).to_string())
         .with_file("snapshot.json", std::fs::read(SNAPSHOT).unwrap())
         .with_file("values.yaml", "broker: {config: {fileReservedTime: 96}}")
+        .with_file("objects.yaml", "apiVersion: v1\nitems: []\nkind: List\n")
         .with_file("calls", "")
 }
 
@@ -51,7 +52,57 @@ fn status_runs_the_collector_in_the_toolbox_and_reports_like_the_pipeline() {
     assert_eq!(dir.read("stdin"), rmq(["status", "--collector"]).run().success());
     let flags = "--kubeconfig=-v=9 --context=$(id);x --namespace=mq";
     let get = format!("get {flags} pods --selector=app.kubernetes.io/name=rocketmq -o json");
-    assert_eq!(dir.read("calls"), format!("{get}\nexec {flags} -i pod/a-toolbox-2 -c toolbox -- sh\n"));
+    let exec = format!("exec {flags} -i pod/a-toolbox-2 -c toolbox -- sh");
+    let claims = format!(
+        "get {flags} statefulsets,persistentvolumeclaims -o yaml --show-managed-fields \
+         --selector=app.kubernetes.io/name=rocketmq"
+    );
+    assert_eq!(dir.read("calls"), format!("{get}\n{exec}\n{claims}\n"));
+}
+
+#[test]
+fn both_commands_warn_only_if_argo_cd_tracks_an_unprotected_claim_by_label() {
+    let by_label = "managedFields: [{manager: argocd-controller}]";
+    let protected = "'Delete=false, Prune=false'";
+    for (tracking, tracking_key, instance, options, is_exposed) in [
+        (by_label, "", "a", "''", true),
+        (by_label, "", "a", "Prune=false", true),
+        ("managedFields: [{manager: argocd-application-controller}]", "", "a", "''", true),
+        (by_label, "", "a", protected, false),
+        (by_label, "", "other", "''", false),
+        (by_label, "annotations: {argocd.argoproj.io/tracking-id: x}", "a", "''", false),
+        ("managedFields: [{manager: kubectl}]", "", "a", "''", false),
+    ] {
+        let labels = |name| format!("labels: {{app.kubernetes.io/name: rocketmq, app.kubernetes.io/instance: {name}}}");
+        let objects = format!(
+            "---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: a-broker-g1, {}, {tracking}, {tracking_key}}}\n\
+             ---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {{name: store-a-broker-0, {}, \
+             annotations: {{argocd.argoproj.io/sync-options: {options}}}}}\n",
+            labels("a"),
+            labels(instance)
+        );
+        let objects = deployed(&["a"]).read("objects.yaml") + &objects;
+        let dir = cluster(&[("a", "toolbox", "Running")]).with_file("objects.yaml", objects);
+        for command_line in ["status --live", "plan --live values.yaml --name a"] {
+            let stderr = run_in(&dir, command_line).run().stderr;
+            assert_eq!(stderr.contains("warning[RMQ069]"), is_exposed, "{command_line}, {options}: {stderr}");
+        }
+    }
+}
+
+#[test]
+fn status_says_if_it_may_not_list_the_claims() {
+    let deny = "case $2 in statefulsets*) echo 'Error from server (Forbidden): no' >&2; exit 1;; esac";
+    let output = run_in(&cluster(&[("a", "toolbox", "Running")]).with_file("fault", deny), "status --live").run();
+    assert!(output.stderr.contains("it is unknown whether Argo CD can delete"), "{}", output.stderr);
+    assert_eq!(output.stdout, rmq(["status", SNAPSHOT]).run().stdout);
+}
+
+#[test]
+fn plan_explains_that_claims_cannot_be_protected_later() {
+    let dir = deployed(&["a"]).with_file("values.yaml", "protectClaims: true");
+    let plan = run_in(&dir, "plan --live values.yaml").run().stdout;
+    assert!(plan.contains("`protectClaims` cannot change in a running cluster"), "{plan}");
 }
 
 #[test]

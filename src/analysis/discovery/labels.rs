@@ -79,7 +79,7 @@ impl Expression {
 }
 
 /// Returns the string entries of a mapping.
-pub(super) fn labels(node: Option<&Node>) -> Labels {
+pub(crate) fn labels(node: Option<&Node>) -> Labels {
     let entries = node.and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let mut labels = Labels::new();
     labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()))));

@@ -37,6 +37,8 @@ mod security;
 mod side;
 mod state;
 mod topics;
+#[cfg(feature = "cli")]
+mod tracking;
 mod transition;
 mod verdict;
 mod workload;
@@ -50,6 +52,8 @@ use collector::EffectCollector;
 use comparison::Comparison;
 pub(crate) use retention::Traffic;
 pub use side::Side;
+#[cfg(feature = "cli")]
+pub(crate) use tracking::check_label_tracking;
 
 string_enum! {
     /// How harmful an effect is, in ascending order.

@@ -9,6 +9,7 @@ use super::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::k8s::documents::Identity;
+use crate::k8s::pruning;
 
 /// The mutable fields of a StatefulSet's spec.
 const MUTABLE_STATEFULSET_FIELDS: [&str; 7] = [
@@ -73,6 +74,14 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
     }
 }
 
+fn is_claim_protection(change: &Change<'_>) -> bool {
+    let keys = [pruning::SYNC_OPTIONS, pruning::FLUX_KEEP.0];
+    matches!(
+        change.path().as_slice(),
+        ["spec", "volumeClaimTemplates", _, "metadata", "annotations", key] if keys.contains(key)
+    )
+}
+
 /// Returns the effect of changing immutable fields.
 /// The help never suggests deleting the object, which can delete messages or orphan Pods.
 pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>]) -> Effect {
@@ -95,6 +104,11 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
                 "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old \
                  labels, so it never updates or replaces them"
             ))
+        }
+        "StatefulSet" if rejected.iter().all(is_claim_protection) => {
+            rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
+                .help(msg!("`protectClaims` cannot change in a running cluster. Annotate the existing PVCs instead"))
+                .with_guide("gitops.md")
         }
         "StatefulSet"
             if changes_spec_field("volumeClaimTemplates")

@@ -11,6 +11,7 @@ use super::scenario::{pod_placements, saturating_u32, unschedulable_pods};
 use super::{Assessment, Assumption, AssumptionKind, Failure, Sending, Setup, Status, ZoneRule, ZoneSpread};
 use crate::cluster::model::{Known, PodGroup};
 use crate::diagnostic::msg;
+use crate::k8s::topology::zones_for_proxies;
 use crate::values::Mode;
 
 /// A placeholder for a node in the failed zone. No real node can have this name.
@@ -88,7 +89,9 @@ impl Setup {
     /// Adds the topology spread constraints that `rmq` renders for the values field `zones`, one for each Pod group.
     pub(super) fn spread_across_zones(&mut self, zones: u32) {
         for (id, pod_group) in self.model.pod_groups().enumerate() {
-            let spread = ZoneSpread { id, pods: saturating_u32(pod_group.pods.len()), max_skew: 1, min_domains: zones };
+            let is_proxy = self.model.proxies.iter().any(|proxies| std::ptr::eq(&raw const proxies.team, pod_group));
+            let min_domains = if is_proxy { zones_for_proxies(zones) } else { zones };
+            let spread = ZoneSpread { id, pods: saturating_u32(pod_group.pods.len()), max_skew: 1, min_domains };
             let rule = ZoneRule { spread: Some(spread), ..ZoneRule::default() };
             self.status.zone_rules.extend(pod_group.pods.iter().map(|pod| (pod.clone(), rule.clone())));
         }

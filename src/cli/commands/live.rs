@@ -3,6 +3,7 @@
 use clap::{Arg, ArgMatches};
 
 use super::{flags, string_arg};
+use crate::analysis::plan::check_label_tracking;
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::cluster::{RequestedRelease, naming};
@@ -51,12 +52,31 @@ pub(super) fn read(
     query: Query,
 ) -> Result<(SourceId, Vec<String>), Diagnostics> {
     let request = Request::new(query, |flag| string_arg(matches, flag).map(str::to_owned));
-    let fetched = io::fetch_live(&request).map_err(|failure| describe(&failure, &request, session))?;
+    let (response, claims) = io::fetch_live(&request);
+    let fetched = response.map_err(|failure| describe(&failure, &request, session))?;
     if !fetched.denied_kinds.is_empty() {
         let message = msg!("you may not list {}, so the plan does not consider them", fetched.denied_kinds.join(", "));
         session.emit(Diagnostic::warning(code::CLUSTER_NOT_READ, message).help(access_help(query)).into());
     }
-    Ok((session.sources.add("<kubectl>", fetched.text), fetched.denied_kinds))
+
+    let source = session.sources.add("<kubectl>", fetched.text);
+    let objects = match claims {
+        Some(Ok(claims)) => Some(session.sources.add("<kubectl get>", claims.text)),
+        _ => (query == Query::Objects).then_some(source),
+    };
+    report_label_tracking(session, objects, request.name.as_deref());
+    Ok((source, fetched.denied_kinds))
+}
+
+fn report_label_tracking(session: &Session, objects: Option<SourceId>, name: Option<&str>) {
+    match objects.map(|objects| check_label_tracking(&session.sources, objects, name)) {
+        Some(Ok(findings)) => session.emit(findings),
+        None | Some(Err(_)) => {
+            let message = msg!("it is unknown whether Argo CD can delete this cluster's PVCs");
+            let help = msg!("check that `kubectl get statefulsets,persistentvolumeclaims` works");
+            session.emit(Diagnostic::info(code::CLUSTER_NOT_READ, message).help(help).into());
+        }
+    }
 }
 
 fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostic {

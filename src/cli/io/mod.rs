@@ -107,22 +107,25 @@ pub(crate) fn is_directory(path: &Path) -> bool {
     std::fs::metadata(path).is_ok_and(|metadata| metadata.is_dir())
 }
 
-/// Reads a running cluster with kubectl.
+/// Reads a running cluster with kubectl. The second response has the claims that complete a snapshot.
 #[cfg(not(target_family = "wasm"))]
-pub(crate) fn fetch_live(request: &live::Request) -> live::Response {
-    live::fetch(request, crate::analysis::status::collector::toolbox_script)
+pub(crate) fn fetch_live(request: &live::Request) -> (live::Response, Option<live::Response>) {
+    let response = live::fetch(request, crate::analysis::status::collector::toolbox_script);
+    let claims = live::fetch_claims(request, &response);
+    (response, claims)
 }
 
 /// Receives the running cluster's data from the launcher, which derives the same request from the command line.
 #[cfg(target_family = "wasm")]
-pub(crate) fn fetch_live(_: &live::Request) -> live::Response {
+pub(crate) fn fetch_live(_: &live::Request) -> (live::Response, Option<live::Response>) {
     #[cfg(target_os = "wasi")]
-    if let Some(json) = sandbox::read_to_end(live::GUEST_FD)
-        && let Ok(response) = serde_json::from_slice(&json)
-    {
-        return response;
+    if let Some(json) = sandbox::read_to_end(live::GUEST_FD) {
+        let mut responses = serde_json::Deserializer::from_slice(&json).into_iter().map_while(Result::ok);
+        if let Some(response) = responses.next() {
+            return (response, responses.next());
+        }
     }
-    Err(live::Failure::NoProcesses)
+    (Err(live::Failure::NoProcesses), None)
 }
 
 /// Writes to stdout. A broken pipe is not an error.

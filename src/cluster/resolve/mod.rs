@@ -225,6 +225,8 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         autoscaling: platform::autoscaling(input),
         service_annotations: platform::service_annotations(input),
         ip_family_policy: text_at("ipFamilyPolicy"),
+        protects_claims: input.yaml_node_at("protectClaims").is_some_and(|node| node.value == true.into()),
+        mesh_requests: platform::mesh_requests(input, cluster),
         log_level: text_at("logs.level"),
         logs_json: text_at("logs.format").is_some_and(|format| format == "json"),
         user_container_resources: user_container_resources(input, cluster),

@@ -6,6 +6,7 @@ use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{Cluster, Fact, Role};
 use crate::diagnostic::{Diagnostics, Message, code, msg, nearest};
+use crate::k8s::mesh;
 use crate::values::schema::merge::merge;
 use crate::values::{
     AUTOSCALING_FIELDS, Autoscaling, COMMON, GATEWAY_FIELDS, Gateway, INHERITED_KEYS, Inherited, StringMap, Workload,
@@ -63,6 +64,26 @@ pub(super) fn service_annotations(input: &ResolveInput<'_>) -> BTreeMap<String, 
         }
     }
     by_service
+}
+
+/// Returns each field that adds brokers, controllers or name servers to a service mesh, with the key that does so.
+pub(super) fn mesh_requests(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<Fact<&'static str>> {
+    let mut requests: Vec<Fact<&'static str>> = Vec::new();
+    for process in cluster.processes() {
+        let Workload { labels, pod_annotations, .. } = &process.workload;
+        let is_monitored = matches!(process.role, Role::Broker | Role::Controller | Role::NameServer);
+        let Some(key) = mesh::injection_request(labels, pod_annotations).filter(|_| is_monitored) else { continue };
+
+        let (own, shared) =
+            if labels.contains_key(key) { ("labels", "commonLabels") } else { ("podAnnotations", "podAnnotations") };
+        let own_field = format!("{}.{own}", process.role.section());
+        let is_own = input.yaml_node_at(&own_field).is_some_and(|map| map.get(key).is_some());
+        let field = if is_own { &own_field } else { shared };
+        if requests.iter().all(|request| request.field != field) {
+            requests.push(input.multiline_fact(field, key));
+        }
+    }
+    requests
 }
 
 pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {

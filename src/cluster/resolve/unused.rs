@@ -294,6 +294,10 @@ impl UnusedKeyChecker<'_> {
         if !matches!(kind, PersistenceType::Claim | PersistenceType::Local) {
             self.report(&["broker.persistence.size"], "only PVCs and local volumes have a size");
         }
+        let has_claims = matches!(kind, PersistenceType::Claim | PersistenceType::Local);
+        if !has_claims && self.cluster.resolved().namesrv_persistence.is_none() {
+            self.report(&["protectClaims"], "the cluster has no PVCs");
+        }
         if self.values.traffic.per_second.is_none() {
             self.report(&["traffic.size"], "`traffic.perSecond` is not set");
         }

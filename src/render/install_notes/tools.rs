@@ -75,8 +75,17 @@ pub(super) fn argocd_steps(release: &Release) -> Vec<Step> {
         "Create the Argo CD Application: set your repository URL, save this as application.yaml, and apply it",
         "创建 Argo CD Application：填入仓库地址，存为 application.yaml 并部署",
     );
+    let tracking = Localized(
+        "Check how Argo CD tracks objects, because it can delete your PVCs if it uses labels. Go on only if this \
+         prints `annotation` or `annotation+label`, or nothing with Argo CD 3. Otherwise, set that key to `annotation`",
+        "检查 Argo CD 跟踪对象的方式：按标签跟踪时，它可能删除 PVC。只有输出为 `annotation` 或 `annotation+label`，\
+         或在 Argo CD 3 上没有输出时才可继续；否则请把该键设为 `annotation`",
+    );
+    let tracking_command =
+        r"kubectl -n argocd get configmap argocd-cm -o 'jsonpath={.data.application\.resourceTrackingMethod}'";
     let copy_commands = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
     vec![
+        step(Phase::Before, tracking, &[], tracking_command),
         step(Phase::Apply, repository, &[], copy_commands),
         step(Phase::Apply, register, &[], argocd_application(release)),
     ]

@@ -11,7 +11,7 @@ use super::{ObjectRenderer, object, pod, tls};
 use crate::cluster::acl_users::USER_SOURCE_OPTION;
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
-use crate::k8s::digest;
+use crate::k8s::{digest, pruning};
 use crate::render::Component;
 use crate::render::subtree::mapping;
 use crate::values::Mode;
@@ -46,6 +46,8 @@ pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Met
     let mut meta = Metadata::new(cluster, Component::Shared, name);
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", sha256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
+    // Pods mount the old ConfigMap until their sync wave replaces them.
+    pruning::add_sync_option(&mut meta.annotations, pruning::PRUNE_LAST_OPTION);
     if !cluster.embeds_jars() {
         meta.annotations.insert(naming::SEPARATE_JAR_ANNOTATION.to_owned(), "true".to_owned());
         // Otherwise, a Helm release that embedded the jar would delete it with its next upgrade.

@@ -3,6 +3,7 @@
 use minijinja::Value;
 
 use crate::cluster::{Cluster, Process, Role};
+use crate::k8s::pruning;
 use crate::render::Component;
 use crate::render::subtree::{mapping, subtree};
 use crate::values::Mode;
@@ -17,7 +18,7 @@ const FIRST_BROKER_SYNC_WAVE: u32 = 2;
 const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
-const CONFIRM_PRUNE: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
+const CONFIRM_PRUNE: (&str, &str) = (pruning::SYNC_OPTIONS, "Prune=confirm");
 
 /// The annotation that, set to `keep`, makes `helm uninstall` keep local PVs. Otherwise Helm would delete the PVs but
 /// leave the PVCs that are bound to them.
@@ -67,8 +68,13 @@ impl Metadata {
     /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
     pub(super) fn for_volume(cluster: &Cluster, component: Component, name: String) -> Self {
         let keep = (managed_by(cluster) == "Helm").then(|| (HELM_RESOURCE_POLICY.to_owned(), "keep".to_owned()));
-        let defaults = wave_annotation(sync_wave(cluster, component)).into_iter().chain(keep);
-        Self { namespace: None, ..Self::with_annotations(cluster, component, name, defaults) }
+        let (key, value) = pruning::IGNORE_EXTRANEOUS;
+        let stay_synced = (key.to_owned(), value.to_owned());
+        let defaults = wave_annotation(sync_wave(cluster, component)).into_iter().chain(keep).chain([stay_synced]);
+
+        let mut meta = Self { namespace: None, ..Self::with_annotations(cluster, component, name, defaults) };
+        pruning::protect(&mut meta.annotations);
+        meta
     }
 
     /// Returns the metadata of a namespaced object. The user's annotations override `defaults`.

@@ -2,7 +2,7 @@
 
 use super::metadata::{StringMap, string_map_yaml};
 use crate::cluster::{Process, Role};
-use crate::k8s::topology::ZONE_LABEL;
+use crate::k8s::topology::{ZONE_LABEL, zones_for_proxies};
 use crate::render::subtree::{mapping, sequence};
 use crate::values::AntiAffinity;
 use crate::yaml;
@@ -27,17 +27,22 @@ pub(super) fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Va
 /// one zone, where their volumes then stay, instead of waiting for the cluster autoscaler.
 pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml::Value> {
     let zones = process.workload.zones.as_ref()?;
-    // During a rolling update of a Deployment, only the new Pods count. Otherwise they can end up in one zone.
-    let match_label_keys =
-        (process.role == Role::Proxy).then(|| ("matchLabelKeys", sequence(["pod-template-hash".into()])));
-    let fields = [
+    let is_proxy = process.role == Role::Proxy;
+    let min_domains = if is_proxy { zones_for_proxies(zones.value) } else { zones.value };
+    let mut fields = vec![
         ("maxSkew", yaml::Value::Int(1)),
-        ("minDomains", i64::from(zones.value).into()),
+        ("minDomains", i64::from(min_domains).into()),
         ("topologyKey", ZONE_LABEL.into()),
         ("whenUnsatisfiable", "DoNotSchedule".into()),
         ("labelSelector", label_selector(selector)),
     ];
-    Some(mapping(fields.into_iter().chain(match_label_keys)))
+    if is_proxy {
+        // During a rolling update of a Deployment, only the new Pods count. Otherwise they can end up in one zone.
+        fields.push(("matchLabelKeys", sequence(["pod-template-hash".into()])));
+        // The nodes of a failed zone are tainted. If that zone counted, each other zone would admit only one Pod.
+        fields.push(("nodeTaintsPolicy", "Honor".into()));
+    }
+    Some(mapping(fields))
 }
 
 fn label_selector(labels: StringMap) -> yaml::Value {

@@ -2,10 +2,10 @@
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, string_map_yaml};
+use super::metadata::{Metadata, string_map_subtree, string_map_yaml};
 use super::{Object, object};
 use crate::cluster::{BrokerGroup, Cluster, naming};
-use crate::k8s::Quantity;
+use crate::k8s::{Quantity, pruning};
 use crate::render::Component;
 use crate::render::subtree::{mapping, sequence, subtree, text_or_null};
 use crate::values::{Persistence, PersistenceType, StringMap};
@@ -24,6 +24,7 @@ pub(super) fn no_store_context() -> Value {
 pub(super) struct Store<'a> {
     pub(super) settings: Persistence,
     mount_path: &'a str,
+    is_protected: bool,
 }
 
 impl<'a> Store<'a> {
@@ -33,6 +34,7 @@ impl<'a> Store<'a> {
         Self {
             settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() },
             mount_path: &group.store_path,
+            is_protected: cluster.resolved().protects_claims,
         }
     }
 
@@ -49,7 +51,7 @@ impl<'a> Store<'a> {
             class.clone_into(&mut settings.storage_class);
             settings.access_modes.clear();
         }
-        Self { settings, mount_path: naming::STORE_DIR }
+        Self { settings, mount_path: naming::STORE_DIR, is_protected: cluster.resolved().protects_claims }
     }
 
     pub(super) fn context(&self) -> Value {
@@ -65,8 +67,14 @@ impl<'a> Store<'a> {
         let modes = if is_claim && !access_modes.is_empty() { access_modes.as_slice() } else { &default_modes };
         let has_selector = is_claim && !selector.is_empty();
         let volume = self.volume();
+        let mut annotations = StringMap::new();
+        if self.is_protected {
+            pruning::protect(&mut annotations);
+        }
+
         context! {
             claims => volume.is_none(),
+            annotations => string_map_subtree(annotations),
             size => self.settings.size.to_string(),
             access_modes => subtree(sequence(modes.iter().map(|mode| mode.as_str().into()))),
             selector => subtree(if has_selector { mapping([("matchLabels", string_map_yaml(selector))]) } else { yaml::Value::Null }),

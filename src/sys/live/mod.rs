@@ -13,9 +13,10 @@ mod queries;
 use serde::{Deserialize, Serialize};
 
 #[cfg(not(target_family = "wasm"))]
-pub use queries::fetch;
+pub use queries::{fetch, fetch_claims};
 
-/// The file descriptor from which the launcher's guest reads a [`Response`] as JSON.
+/// The file descriptor from which the launcher's guest reads a [`Response`] as JSON. The result of
+/// `fetch_claims` follows it, if there is one.
 pub const GUEST_FD: u32 = 1 << 30;
 
 /// The time limit of one kubectl call without `--timeout`.

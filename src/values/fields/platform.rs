@@ -52,6 +52,13 @@ pub(crate) const SHARED_FIELDS: &[Field] = &[
         "The `ipFamilyPolicy` of every Service.",
         "所有 Service 的 `ipFamilyPolicy`。",
     ),
+    Field::new(
+        "protectClaims",
+        Kind::Switch(false),
+        "Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster. See \
+         docs/guides/gitops.md.",
+        "阻止 Argo CD 和 Flux 删除 PVC。运行中的集群不能修改此项。见 docs/zh/guides/gitops.md。",
+    ),
 ];
 
 /// Each top-level key, with the key of a component that inherits it.

@@ -63,6 +63,9 @@ pub struct Resolved {
     /// The annotations of single load balancers, by Service name.
     pub(crate) service_annotations: BTreeMap<String, StringMap>,
     pub(crate) ip_family_policy: Option<String>,
+    pub(crate) protects_claims: bool,
+    /// The keys by which the Pods of each server ask to join a service mesh.
+    pub(crate) mesh_requests: Vec<Fact<&'static str>>,
     pub(crate) log_level: Option<String>,
     pub(crate) logs_json: bool,
     /// The resources of the user's init containers and sidecars.

@@ -599,6 +599,7 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/

@@ -479,7 +479,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -516,7 +519,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -553,7 +559,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -797,6 +806,7 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1184,7 +1194,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 100Gi
@@ -1222,7 +1235,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 100Gi
@@ -1260,7 +1276,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 100Gi

@@ -479,7 +479,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -516,7 +519,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -553,7 +559,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "1"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 1Gi
@@ -797,6 +806,7 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1041,7 +1051,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 20Gi
@@ -1079,7 +1092,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 20Gi
@@ -1117,7 +1133,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     argocd.argoproj.io/sync-wave: "2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   capacity:
     storage: 20Gi

@@ -657,6 +657,7 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -682,6 +683,7 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1529,7 +1531,7 @@ spec:
                   app.kubernetes.io/name: rocketmq
       topologySpreadConstraints:
       - maxSkew: 1
-        minDomains: 3
+        minDomains: 2
         topologyKey: topology.kubernetes.io/zone
         whenUnsatisfiable: DoNotSchedule
         labelSelector:
@@ -1539,6 +1541,7 @@ spec:
             app.kubernetes.io/name: rocketmq
         matchLabelKeys:
         - pod-template-hash
+        nodeTaintsPolicy: Honor
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0

@@ -24,7 +24,11 @@ impl LiveStream {
     pub(super) fn read(&mut self, buffer: &mut [u8]) -> Result<usize, Errno> {
         if let Some(request) = self.request.take() {
             let response = live::fetch(&request, collector::toolbox_script);
-            self.response = Some(Cursor::new(serde_json::to_vec(&response).map_err(|_| wasi::ERRNO_IO)?));
+            let mut json = serde_json::to_vec(&response).map_err(|_| wasi::ERRNO_IO)?;
+            if let Some(claims) = live::fetch_claims(&request, &response) {
+                serde_json::to_writer(&mut json, &claims).map_err(|_| wasi::ERRNO_IO)?;
+            }
+            self.response = Some(Cursor::new(json));
         }
         self.response.as_mut().ok_or(wasi::ERRNO_BADF)?.read(buffer).map_err(|error| errno::from_io_error(&error))
     }

@@ -90,6 +90,7 @@ pub(crate) mod roles_in_one_pod;
 pub(crate) mod rollout_stuck;
 pub(crate) mod scaled_by_load;
 pub(crate) mod selector_mismatch;
+pub(crate) mod server_in_mesh;
 pub(crate) mod service_name_missing;
 pub(crate) mod shared_node;
 pub(crate) mod shell_in_front;
@@ -171,6 +172,7 @@ tables! {
         dledger_message_loss unknown_broker_key broker_value_type derived_broker_key ineffective_broker_key
         heap_above_limit page_cache_starved request_above_limit shared_node too_few_nodes broker_name_clash
         duplicate_node implausible_amount zone_count spread_without_selector heap_above_request unmet_dependency
+        server_in_mesh
         raft_group_size peers_mismatch standalone_copies copies_missing version_unfit unproven_broker_key proxy_unfit
         accounts_unfit monitoring_without_metrics tls_unfit unclean_master agent_blocked agent_disabled
         forwarding_unavailable

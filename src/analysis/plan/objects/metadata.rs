@@ -6,7 +6,7 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::related::required_objects;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::diagnostic::msg;
-use crate::k8s::schema;
+use crate::k8s::{pruning, schema};
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
 const DESCRIPTIVE_KEY_PREFIXES: [&str; 21] = [
@@ -94,6 +94,11 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&
             "it is only descriptive metadata",
         ),
         ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it is only descriptive metadata"),
+        ["annotations", key]
+            if pruning::only_adds_protection(key, pair.old.value.annotation(key), pair.new.value.annotation(key)) =>
+        {
+            Verdict::Harmless("it only prevents or delays pruning")
+        }
         ["annotations", key] if is_inert && !DEPLOY_TOOL_PREFIXES.iter().any(|prefix| key.contains(prefix)) => {
             Verdict::Harmless("Kubernetes ignores annotations on this kind of object")
         }

@@ -57,11 +57,17 @@ impl<'a> ZoneRule<'a> {
         !self.fields.at(field).is_null()
     }
 
-    /// Returns true if this rule equals `old`, or differs from it only in a higher `maxSkew`.
+    /// Returns true if this rule equals `old`, has a higher `maxSkew`, or newly tolerates the outage of a zone.
     fn relaxes(&self, old: &Self) -> bool {
+        let tolerates_outage =
+            self.fields.at("nodeTaintsPolicy") == "Honor" && self.spread.min_domains < old.spread.min_domains;
         let fields_except_max_skew = |rule: &Self| {
             let mut fields = rule.fields.as_object().cloned().unwrap_or_default();
             fields.remove("maxSkew");
+            if tolerates_outage {
+                fields.remove("minDomains");
+                fields.remove("nodeTaintsPolicy");
+            }
             fields
         };
         self.spread.max_skew >= old.spread.max_skew && fields_except_max_skew(self) == fields_except_max_skew(old)
@@ -190,7 +196,7 @@ fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict 
         );
         return stall_effect(message).into();
     }
-    if has_enough_zones && !status.has_cordoned_zone() && !may_ignore_nodes(context, rule) {
+    if has_enough_zones && !status.has_cordoned_zone() && context.new.nodes != NodeConstraint::Chosen {
         return Verdict::Harmless("the nodes span enough zones");
     }
     if needed_zones == 1 {
@@ -211,7 +217,9 @@ pub(super) fn assess_weaker_spread(context: &Context<'_>) -> Option<Verdict> {
     let is_weaker_with = |zones| {
         let old_limit = max_pods_per_zone(&context.pair.old, context.old, zones);
         let new_limit = max_pods_per_zone(&context.pair.new, context.new, zones);
-        new_limit > old_limit
+        // One proxy is enough to serve clients.
+        let keeps_a_proxy = context.pair.new.component_label() == Some("proxy") && new_limit < u64::from(pods);
+        new_limit > old_limit && !keeps_a_proxy
     };
     (is_weaker_with(1) || is_weaker_with(3)).then(|| {
         let message = msg!(

@@ -34,10 +34,10 @@ const EXTRA_NODES: [(&str, &str); 3] =
 
 const ZONES: [&str; 3] = ["zone-a", "zone-b", "zone-c"];
 
-/// Values for five workloads: two broker groups, the controllers, the name servers and the proxies.
+/// Values for proxies and four other workloads: two broker groups, the controllers and the name servers.
 const PLACEMENT_VALUES: &str =
     "broker.groups=2,proxy.enabled=true,proxy.replicas=3,console.enabled=false,toolbox.enabled=false";
-const WORKLOAD_COUNT: usize = 5;
+const WORKLOAD_COUNT: usize = 4;
 const REPLICAS: usize = 3;
 
 /// An image that the simulated kubelet cannot pull. Its Pods are scheduled, but start no JVM.
@@ -102,7 +102,49 @@ fn check_three_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Res
         check_prediction(cluster, placement, "stops", measured)?;
         testbed.force_drain_namespace(&cluster.namespace)?;
     }
+    check_proxies_without_a_zone(&release, &zones)?;
     testbed.force_drain_namespace(&release.namespace)
+}
+
+/// Taints the nodes of one zone, as an outage does. All proxies are then replaced, and their number is raised.
+fn check_proxies_without_a_zone(release: &Release, zones: &BTreeMap<&str, &str>) -> Result<()> {
+    const PROXIES: usize = 8;
+    let client = release.testbed.client();
+    for (node, _) in zones.iter().filter(|(_, zone)| **zone == ZONES[2]) {
+        let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
+        client.patch(&node, "", &json!({"spec": {"taints": [{"key": "outage", "effect": "NoSchedule"}]}}))?;
+    }
+    let deployment = release.objects.iter().find(|object| object["kind"] == "Deployment").context("no proxies")?;
+    // No proxy becomes ready here, so the old ones must not hold up the new ones.
+    let change = json!({"spec": {
+        "replicas": PROXIES,
+        "strategy": {"rollingUpdate": {"maxUnavailable": "100%"}},
+        "template": {"metadata": {"labels": {"replaced": "true"}}},
+    }});
+    client.patch(deployment, "", &change)?;
+
+    let mut counts = BTreeMap::new();
+    let spread = wait_for("the proxies in the two other zones", Duration::from_mins(1), || {
+        counts.clear();
+        for pod in client.list("v1", "Pod", Some(&release.namespace))? {
+            if pod["metadata"]["labels"]["replaced"] == "true" {
+                let zone = pod["spec"]["nodeName"].as_str().and_then(|node| zones.get(node));
+                *counts.entry(zone.copied().unwrap_or("Pending")).or_insert(0) += 1;
+            }
+        }
+        Ok((counts == BTreeMap::from([(ZONES[0], PROXIES / 2), (ZONES[1], PROXIES / 2)])).then_some(()))
+    });
+    Assertion::Placement.label_error(spread.with_context(|| format!("the proxies are placed as {counts:?}")))?;
+
+    for node in zones.keys() {
+        let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
+        client.patch(&node, "", &json!({"spec": {"taints": null}}))?;
+    }
+    Ok(())
+}
+
+fn is_proxy(pod: &Value) -> bool {
+    pod["metadata"]["labels"]["app.kubernetes.io/component"] == "proxy"
 }
 
 /// Disconnects the master's zone under load, in a cluster with one node per zone.
@@ -161,13 +203,16 @@ fn install_without_containers(testbed: &Arc<Testbed>, namespace: &str, arguments
     Ok(release)
 }
 
-/// Waits until each workload has `scheduled` Pods on nodes, and a topology spread constraint blocks its other Pods.
+/// Waits until each workload but the proxies has `scheduled` Pods on nodes, and a topology spread constraint blocks its other Pods.
 fn await_placement(release: &Release, zones: &BTreeMap<&str, &str>, scheduled: usize) -> Result<Placement> {
     let (mut placement, mut reasons) = (Placement::new(), Vec::new());
     let settled = wait_for(&format!("{scheduled} scheduled Pods per workload"), Duration::from_mins(1), || {
         (placement, reasons) = (Placement::new(), Vec::new());
         for pod in release.testbed.client().list("v1", "Pod", Some(&release.namespace))? {
             let workload = pod["metadata"]["ownerReferences"][0]["name"].as_str().context("a Pod has no owner")?;
+            if is_proxy(&pod) {
+                continue;
+            }
             match pod["spec"]["nodeName"].as_str().and_then(|node| zones.get(node)) {
                 Some(zone) => placement.entry(workload.to_owned()).or_default().push((*zone).to_owned()),
                 None => reasons.extend(scheduler_message(&pod)),

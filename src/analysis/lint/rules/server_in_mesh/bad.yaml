@@ -1,0 +1,2 @@
+podAnnotations:  # RMQ343
+  linkerd.io/inject: enabled
