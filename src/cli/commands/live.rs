@@ -69,14 +69,15 @@ pub(super) fn read(
 }
 
 fn report_label_tracking(session: &Session, objects: Option<SourceId>, name: Option<&str>) {
-    match objects.map(|objects| check_label_tracking(&session.sources, objects, name)) {
-        Some(Ok(findings)) => session.emit(findings),
-        None | Some(Err(_)) => {
-            let message = msg!("it is unknown whether Argo CD can delete this cluster's PVCs");
-            let help = msg!("check that `kubectl get statefulsets,persistentvolumeclaims` works");
-            session.emit(Diagnostic::info(code::CLUSTER_NOT_READ, message).help(help).into());
-        }
+    if let Some(objects) = objects
+        && let Ok(findings) = check_label_tracking(&session.sources, objects, name)
+    {
+        return session.emit(findings);
     }
+
+    let message = msg!("it is unknown whether Argo CD can delete this cluster's PVCs");
+    let help = msg!("check that `kubectl get statefulsets,persistentvolumeclaims` works");
+    session.emit(Diagnostic::info(code::CLUSTER_NOT_READ, message).help(help).into());
 }
 
 fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostic {
