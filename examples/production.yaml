@@ -15,6 +15,7 @@ broker:
 
 proxy:
   enabled: true
+  resources: {limits: {memory: 2Gi}}
 
 topics:
 - name: orders
@@ -57,10 +58,16 @@ metrics:
 # Some clouds provision no disk below 20Gi. A running cluster must keep its size, which is 1Gi by default.
 controller:
   size: 20Gi
-  resources: {requests: {memory: 384Mi}}
+  resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
 
 # The default requests of these components and of the controllers do not cover their JVMs.
 namesrv:
-  resources: {requests: {memory: 384Mi}}
+  resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
 console:
   resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}
+
+# Admission policies often require a memory limit in every container. Each of these fits its JVM.
+toolbox: {resources: {limits: {memory: 1536Mi}}}
+topicsJob: {resources: {limits: {memory: 384Mi}}}
+aclSync: {resources: {limits: {memory: 384Mi}}}
+smokeTest: {resources: {limits: {memory: 512Mi}}}

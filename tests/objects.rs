@@ -115,6 +115,7 @@ fn gitops_tools_keep_volumes_and_prune_jars_last() {
             } else if object.get("binaryData").is_some() {
                 jars += 1;
                 assert_eq!(options, Some(format!("{common}PruneLast=true")));
+                assert_eq!(annotation(&object, "kustomize.toolkit.fluxcd.io/prune").as_deref(), Some("disabled"));
             }
         }
         assert_eq!((claims, volumes, jars), (4, 9, 2), "{values}");

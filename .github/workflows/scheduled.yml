@@ -28,6 +28,8 @@ jobs:
         - e2e --all --shard 9/10
         - e2e --all --shard 10/10
         - e2e --all --real
+        - e2e argo-cd argo-cd-labels
+        - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak
         - e2e endurance
         - e2e agent-cost recovery-cost

@@ -16,6 +16,9 @@ pub(crate) const TOPICS: &str = include_str!("../../templates/topics.sh");
 /// the Raft log instead.
 pub(crate) const CONTROLLER_LIVENESS: &str = include_str!("../../templates/controller-liveness.sh");
 
+/// The probe command of a container that serves nothing.
+pub(crate) const PLACEHOLDER_PROBE: &str = "true";
+
 /// Connects to the port in the config that a broker started with. The path depends on whether Secrets are merged in.
 pub(crate) const BROKER_PORT_PROBE: &str = "\
 port=$(grep -hs ^listenPort= /run/broker.conf \"/run/rocketmq/$POD_NAME.conf\")

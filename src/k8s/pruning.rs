@@ -37,6 +37,10 @@ pub(crate) fn protect(annotations: &mut BTreeMap<String, String>) {
     for option in KEEP_OPTIONS {
         add_sync_option(annotations, option);
     }
+    keep_from_flux(annotations);
+}
+
+pub(crate) fn keep_from_flux(annotations: &mut BTreeMap<String, String>) {
     let (key, value) = FLUX_KEEP;
     annotations.entry(key.to_owned()).or_insert_with(|| value.to_owned());
 }

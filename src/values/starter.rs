@@ -66,8 +66,13 @@ pub(crate) enum Profile {
     Production,
 }
 
-/// Covers the default heap of a name server or a controller, and the JVM itself.
-const SMALL_JVM_RESOURCES: &str = "{requests: {memory: 384Mi}}";
+/// The request covers the default heap of a name server or a controller, and the JVM itself. The limit also covers
+/// direct memory, which Java limits to the heap's size.
+const SMALL_JVM_RESOURCES: &str = "{requests: {memory: 384Mi}, limits: {memory: 768Mi}}";
+
+/// The memory limits of the components that have none by default. The image starts `mqadmin` with a heap of 1 GiB.
+const HELPER_LIMITS: [(&str, &str); 4] =
+    [("toolbox", "1536Mi"), ("topicsJob", "384Mi"), ("aclSync", "384Mi"), ("smokeTest", "512Mi")];
 
 /// Generates the text of the starter values file.
 pub fn starter(options: &Starter) -> String {
@@ -136,6 +141,7 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
     writer.write_field(optional, "topics", "[{name: orders}]");
     if profile == Profile::Production {
         writer.write_production_sections(options);
+        writer.write_helper_limits();
     }
     writer.out
 }
@@ -284,6 +290,18 @@ impl StarterWriter {
         );
         write_comment(&mut self.out, 2, comment.text(self.language));
         self.write_line(2, "# `{enabled: true, labels: {release: kube-prometheus-stack}}`");
+    }
+
+    fn write_helper_limits(&mut self) {
+        let comment = Localized(
+            "Admission policies often require a memory limit in every container. Each of these fits its JVM.",
+            "准入策略通常要求每个容器都设置内存上限。以下各项均与其 JVM 相匹配。",
+        );
+        self.out.push('\n');
+        write_comment(&mut self.out, 0, comment.text(self.language));
+        for (section, limit) in HELPER_LIMITS {
+            self.write_line(0, &format!("{section}: {{resources: {{limits: {{memory: {limit}}}}}}}"));
+        }
     }
 
     fn write_storage(&mut self, storage: &Storage) {

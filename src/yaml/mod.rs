@@ -28,6 +28,7 @@ pub mod write;
 pub use breaks::is_break;
 pub use build::{list, mapping};
 pub use mapping::{Entry, Mapping};
+pub(crate) use node::string_map;
 pub use node::{Node, Value};
 pub(crate) use parse::skim_within_limit;
 pub use parse::{Duplicates, parse, skim, split_diagnostic};

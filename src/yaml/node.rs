@@ -1,9 +1,20 @@
 //! The tree of values in a YAML document, with source locations.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::Mapping;
 use crate::diagnostic::source::Location;
+
+/// Returns the string entries of a mapping.
+pub(crate) fn string_map(node: Option<&Node>) -> BTreeMap<String, String> {
+    let mut map = BTreeMap::new();
+    for entry in node.and_then(Node::as_mapping).into_iter().flatten() {
+        map.extend(entry.value.as_str().map(|text| (entry.key.clone(), text.to_owned())));
+    }
+    map
+}
 
 /// A value and its source location.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -1,5 +1,6 @@
 //! `rmq lint --production`.
 
+use serde_json::Value;
 use support::{CommandOutput, TempDir};
 
 use crate::rmq;
@@ -53,4 +54,37 @@ fn the_production_profile_passes() {
     let dir = TempDir::new();
     rmq(["init", "values.yaml", "--profile", "production"]).current_dir(dir.path()).run().success();
     rmq(["lint", "--production", "--deny", "warning", "."]).current_dir(dir.path()).run().success();
+}
+
+/// Returns the containers that Kyverno's `require-probes` or `require-pod-requests-limits` rejects.
+fn rejected_containers(values: &str) -> Vec<String> {
+    let mut rejected = Vec::new();
+    for only in [&[][..], &["--only", "smoke-test"]] {
+        let printed = rmq([&["render", "-f", "-", "-o", "json"], only].concat()).stdin(values).run().success();
+        let list: Value = serde_json::from_str(&printed).unwrap();
+        for object in list["items"].as_array().map_or(std::slice::from_ref(&list), Vec::as_slice) {
+            for field in ["initContainers", "containers"] {
+                for container in object["spec"]["template"]["spec"][field].as_array().into_iter().flatten() {
+                    let probes = ["startupProbe", "livenessProbe", "readinessProbe"];
+                    let has_probe = probes.iter().any(|probe| container[probe].is_object());
+                    let amounts = ["/resources/requests/cpu", "/resources/requests/memory", "/resources/limits/memory"];
+                    let has_amounts = amounts.iter().all(|path| container.pointer(path).is_some());
+                    if !has_amounts || (field == "containers" && !has_probe) {
+                        rejected.push(container["name"].as_str().unwrap().to_owned());
+                    }
+                }
+            }
+        }
+    }
+    rejected
+}
+
+#[test]
+fn common_admission_policies_accept_the_production_profile() {
+    assert_eq!(rejected_containers(PRODUCTION), [""; 0]);
+    for mode in ["controller", "replicated", "standalone"] {
+        let values = rmq(["init", "--profile", "production", "--mode", mode]).run().success();
+        assert_eq!(rejected_containers(&values), [""; 0], "{mode}");
+    }
+    assert_eq!(rejected_containers("{}"), ["namesrv", "controller", "toolbox", "smoke-test"]);
 }

@@ -54,7 +54,7 @@ fn status_runs_the_collector_in_the_toolbox_and_reports_like_the_pipeline() {
     let get = format!("get {flags} pods --selector=app.kubernetes.io/name=rocketmq -o json");
     let exec = format!("exec {flags} -i pod/a-toolbox-2 -c toolbox -- sh");
     let claims = format!(
-        "get {flags} statefulsets,persistentvolumeclaims -o yaml --show-managed-fields \
+        "get {flags} services,persistentvolumeclaims -o yaml --show-managed-fields \
          --selector=app.kubernetes.io/name=rocketmq"
     );
     assert_eq!(dir.read("calls"), format!("{get}\n{exec}\n{claims}\n"));
@@ -75,7 +75,7 @@ fn both_commands_warn_only_if_argo_cd_tracks_an_unprotected_claim_by_label() {
     ] {
         let labels = |name| format!("labels: {{app.kubernetes.io/name: rocketmq, app.kubernetes.io/instance: {name}}}");
         let objects = format!(
-            "---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: a-broker-g1, {}, {tracking}, {tracking_key}}}\n\
+            "---\napiVersion: v1\nkind: Service\nmetadata: {{name: a-broker-g1, {}, {tracking}, {tracking_key}}}\n\
              ---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {{name: store-a-broker-0, {}, \
              annotations: {{argocd.argoproj.io/sync-options: {options}}}}}\n",
             labels("a"),
@@ -92,7 +92,7 @@ fn both_commands_warn_only_if_argo_cd_tracks_an_unprotected_claim_by_label() {
 
 #[test]
 fn status_says_if_it_may_not_list_the_claims() {
-    let deny = "case $2 in statefulsets*) echo 'Error from server (Forbidden): no' >&2; exit 1;; esac";
+    let deny = "case $2 in services*) echo 'Error from server (Forbidden): no' >&2; exit 1;; esac";
     let output = run_in(&cluster(&[("a", "toolbox", "Running")]).with_file("fault", deny), "status --live").run();
     assert!(output.stderr.contains("it is unknown whether Argo CD can delete"), "{}", output.stderr);
     assert_eq!(output.stdout, rmq(["status", SNAPSHOT]).run().stdout);

@@ -15,7 +15,7 @@ use crate::process::{self, cargo};
 use crate::support::build::{self, Profile};
 use crate::tools::clients::{Program, build_client};
 use crate::tools::go::{self, BuildMode};
-use crate::tools::{crds, kubernetes, mixtures, nodes, prometheus, rocketmq};
+use crate::tools::{crds, gitops, kubernetes, mixtures, nodes, prometheus, rocketmq};
 
 /// The prerequisites of the e2e runner.
 pub const PREREQUISITES: &[Prerequisite] = &[
@@ -123,6 +123,8 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
         "traefik": if is_needed("traefik") { Some(nodes::fetch_traefik()?) } else { None },
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
+        "argoCd": if is_needed("argo-cd") { Some(gitops::build_argo_cd()?) } else { None },
+        "flux": if is_needed("flux") { Some(gitops::build_flux()?) } else { None },
         "javaHome": java_home()?,
         "java8Home": if is_needed("java-8") { Some(nodes::fetch_jdk_8()?) } else { None },
         "mixtures": mixed_clients,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::yaml::{Mapping, Node};
+use crate::yaml::{Node, string_map};
 
 /// Labels of an object or a Pod, by name.
 pub type Labels = BTreeMap<String, String>;
@@ -36,7 +36,7 @@ impl Selector {
         node.as_mapping()?; // Only a mapping is a selector.
         let expressions = node.items("matchExpressions");
         let expressions = expressions.iter().filter_map(Expression::from_node).collect();
-        Some(Self { labels: labels(node.get("matchLabels")), expressions })
+        Some(Self { labels: string_map(node.get("matchLabels")), expressions })
     }
 
     /// Returns true if the selector matches these labels. An empty selector matches everything.
@@ -76,14 +76,6 @@ impl Expression {
             _ => false,
         }
     }
-}
-
-/// Returns the string entries of a mapping.
-pub(crate) fn labels(node: Option<&Node>) -> Labels {
-    let entries = node.and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-    let mut labels = Labels::new();
-    labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()))));
-    labels
 }
 
 /// Returns true if an object has the label `app.kubernetes.io/managed-by: rmq`. Lint treats the settings of such an

@@ -1,10 +1,10 @@
 //! Pods, Nodes and the status of workloads, as the API server reports them.
 
-use super::labels::{Labels, labels};
+use super::labels::Labels;
 use super::workload::controlling_owner;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
-use crate::yaml::{Node, Value};
+use crate::yaml::{Node, Value, string_map};
 
 /// The Pods and Nodes in the input.
 #[derive(Clone, Debug, Default)]
@@ -68,7 +68,7 @@ impl NodeStatus {
         let unschedulable = node.get_path(&["spec", "unschedulable"]);
         Self {
             name: identity.name.clone(),
-            labels: labels(node.get_path(&["metadata", "labels"])),
+            labels: string_map(node.get_path(&["metadata", "labels"])),
             zone: label(ZONE_LABEL),
             region: label(REGION_LABEL),
             is_cordoned: unschedulable.is_some_and(|flag| flag.value == Value::Bool(true)),

@@ -1,13 +1,13 @@
 //! Services, Ingresses and `PodDisruptionBudgets`.
 
 use super::fact::fact;
-use super::labels::{self, Labels, POD_NAME, Selector};
+use super::labels::{Labels, POD_NAME, Selector};
 use super::{ObjectPath, Workload};
 use crate::cluster::Fact;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::Identity;
 use crate::k8s::view;
-use crate::yaml::{FieldPath, Mapping, Node, Value};
+use crate::yaml::{FieldPath, Mapping, Node, Value, string_map};
 
 /// A Service.
 #[derive(Clone, Debug)]
@@ -88,7 +88,7 @@ impl Service {
         Self {
             place: object_path,
             identity,
-            selector: labels::labels(field("selector")),
+            selector: string_map(field("selector")),
             selector_at: field("selector").and_then(|selector| selector.location),
             kind: fact(type_name.to_owned(), &FieldPath::from(["spec", "type"]), field("type").unwrap_or(node)),
             external: first_external_ip.and_then(external_ip_fact),

@@ -2,7 +2,7 @@
 
 use super::by_namespace::ByNamespace;
 use super::fact::fact;
-use super::labels::{self, Labels, Selector};
+use super::labels::{Labels, Selector};
 use super::volume::{Mount, Volume};
 use super::{ObjectPath, OperatorManaged, operator, pinned};
 use crate::cluster::{Fact, Role};
@@ -11,7 +11,7 @@ use crate::diagnostic::source::Location;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
 use crate::k8s::view::{PodSpec, WorkloadKind};
-use crate::yaml::{FieldPath, Mapping, Node, Value};
+use crate::yaml::{FieldPath, Mapping, Node, Value, string_map};
 
 /// A workload or a bare Pod, as its manifest describes it.
 #[derive(Clone, Debug)]
@@ -141,7 +141,7 @@ impl Workload {
             owner: controlling_owner(object.node),
             template: None,
             replicas,
-            labels: labels::labels(pod_template.get_path(&["metadata", "labels"])),
+            labels: string_map(pod_template.get_path(&["metadata", "labels"])),
             selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::from_node),
             service_name,
             is_on_host_network: pod_spec.and_then(PodSpec::host_network).is_some(),

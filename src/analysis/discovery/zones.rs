@@ -4,12 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::labels::{POD_NAME, labels};
+use super::labels::POD_NAME;
 use super::workload::anti_affinity_selector;
 use super::{Inventory, NodeConstraint, Selector, Workload, pinned, required_anti_affinity};
 use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL, counts_no_pods, is_required_zone_spread};
 use crate::k8s::view::PodSpec;
-use crate::yaml::{FieldPath, Node};
+use crate::yaml::{FieldPath, Node, string_map};
 
 /// Labels that a controller adds, and that differ between workloads and between their revisions.
 const REVISION_LABELS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
@@ -71,7 +71,7 @@ impl ZoneConstraints {
 }
 
 fn node_selectors(spec: PodSpec<'_>) -> Vec<Selector> {
-    let required = labels(spec.get("nodeSelector"));
+    let required = string_map(spec.get("nodeSelector"));
     let path = FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     let terms = spec.at(&path).map_or(&[][..], |affinity| affinity.items("nodeSelectorTerms"));
     let mut selectors: Vec<Selector> = terms.iter().filter_map(Selector::from_node).collect();

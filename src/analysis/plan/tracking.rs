@@ -40,7 +40,8 @@ pub(crate) fn check_label_tracking(
             return;
         }
         match text(&object, &["kind"]) {
-            Some("StatefulSet") if is_tracked_by_label(metadata) => {
+            // A Service remains while a StatefulSet is orphaned.
+            Some("Service") if is_tracked_by_label(metadata) => {
                 tracked.insert(instance.to_owned());
             }
             Some("PersistentVolumeClaim") if !is_protected(metadata) => {

@@ -60,9 +60,11 @@ pub(super) fn read(
     }
 
     let source = session.sources.add("<kubectl>", fetched.text);
+    let lists_claims =
+        !fetched.denied_kinds.iter().any(|kind| ["services", "persistentvolumeclaims"].contains(&&**kind));
     let objects = match claims {
         Some(Ok(claims)) => Some(session.sources.add("<kubectl get>", claims.text)),
-        _ => (query == Query::Objects).then_some(source),
+        _ => (query == Query::Objects && lists_claims).then_some(source),
     };
     report_label_tracking(session, objects, request.name.as_deref());
     Ok((source, fetched.denied_kinds))
@@ -76,7 +78,7 @@ fn report_label_tracking(session: &Session, objects: Option<SourceId>, name: Opt
     }
 
     let message = msg!("it is unknown whether Argo CD can delete this cluster's PVCs");
-    let help = msg!("check that `kubectl get statefulsets,persistentvolumeclaims` works");
+    let help = msg!("check that `kubectl get services,persistentvolumeclaims` works");
     session.emit(Diagnostic::info(code::CLUSTER_NOT_READ, message).help(help).into());
 }
 

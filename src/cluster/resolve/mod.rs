@@ -34,7 +34,7 @@ use crate::k8s::Quantity;
 use crate::k8s::patch;
 use crate::values::schema::{Fields, defaults};
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
-use crate::yaml::Node;
+use crate::yaml::{Node, string_map};
 
 pub use accounts::{password_command, secret_command};
 pub use release::RequestedRelease;
@@ -141,9 +141,9 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     let external = resolve_external(&input);
     let mut annotations = loaded.annotations.clone();
     annotations.retain(|name, _| is_propagated_annotation(name));
-    annotations.extend(platform::string_map(input.yaml_node_at("commonAnnotations")));
+    annotations.extend(string_map(input.yaml_node_at("commonAnnotations")));
     let mut labels = loaded.labels.clone();
-    labels.extend(platform::string_map(input.yaml_node_at("commonLabels")));
+    labels.extend(string_map(input.yaml_node_at("commonLabels")));
     let mut cluster = Cluster {
         labels,
         annotations,

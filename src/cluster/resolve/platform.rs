@@ -11,7 +11,7 @@ use crate::values::schema::merge::merge;
 use crate::values::{
     AUTOSCALING_FIELDS, Autoscaling, COMMON, GATEWAY_FIELDS, Gateway, INHERITED_KEYS, Inherited, StringMap, Workload,
 };
-use crate::yaml::{Entry, Mapping, Node, Value};
+use crate::yaml::{Entry, Mapping, Node, Value, string_map};
 
 const SERVICES_FIELD: &str = "external.loadBalancer.services";
 
@@ -34,15 +34,6 @@ pub(super) fn with_inherited(input: &ResolveInput<'_>, section: &str, own: &Work
     let Inherited { labels, pod_annotations, node_selector, tolerations, priority_class_name } =
         super::decode_section(&[COMMON], Some(&Node::generated(merged)));
     Workload { labels, pod_annotations, node_selector, tolerations, priority_class_name, ..own.clone() }
-}
-
-/// Returns a map of strings without its null entries.
-pub(super) fn string_map(node: Option<&Node>) -> StringMap {
-    let mut map = StringMap::new();
-    for entry in node.and_then(Node::as_mapping).into_iter().flatten() {
-        map.extend(entry.value.as_str().map(|text| (entry.key.clone(), text.to_owned())));
-    }
-    map
 }
 
 pub(super) fn gateway(input: &ResolveInput<'_>, role: Role) -> Option<Fact<Gateway>> {

@@ -2,9 +2,9 @@
 
 use super::java::CONFIG_DIR;
 use super::pod::{Env, HelperContainer, helper_container, read_only_mount, writable_mount};
-use super::{agent, credentials, resources, store, tls};
+use super::{agent, credentials, probe, resources, store, tls};
 use crate::cluster::{BrokerGroup, Cluster, Role};
-use crate::render::subtree::mapping;
+use crate::render::subtree::{ListMerge, mapping, merge};
 use crate::yaml;
 
 /// Returns the coordinator sidecar for a group's broker Pods, or `None` if the cluster has no coordinator.
@@ -43,7 +43,8 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         ]),
         mounts: mounts(cluster, group),
     };
-    Some(helper_container(cluster, container))
+    let startup_probe = mapping([("startupProbe", probe::placeholder())]);
+    Some(merge(helper_container(cluster, container), &startup_probe, ListMerge::Replace))
 }
 
 /// Returns the mounts of an agent command that runs beside a broker, and uses its config and its store.

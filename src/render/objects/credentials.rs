@@ -85,8 +85,10 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     let config_script = if has_config_secret { CONFIG_SCRIPT } else { "" };
     let script = [acl_script, config_script].concat();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
+    // In Bash before version 5, the script's character ranges follow the locale's sort order.
+    let env = if cluster.acl.is_some() { Env::default().set("LC_ALL", "C") } else { Env::default() };
     Credentials {
-        init_container: Some(pod::script_container(cluster, CREDENTIALS_VOLUME, &script, Env::default(), mounts)),
+        init_container: Some(pod::script_container(cluster, CREDENTIALS_VOLUME, &script, env, mounts)),
         volumes: vec![
             mapping([("name", SECRETS_VOLUME.into()), ("projected", mapping([("sources", sequence(sources))]))]),
             mapping([("name", CREDENTIALS_VOLUME.into()), ("emptyDir", in_memory)]),

@@ -6,7 +6,7 @@ use minijinja::{Value, context};
 
 use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
-use super::probe::{ProbeHandlers, ProbeTimings, exec_action, probe};
+use super::probe::{ProbeHandlers, ProbeTimings, exec_action, placeholder, probe};
 use super::resources::{init_resources, resources};
 use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
@@ -176,7 +176,7 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
             probe(&handlers.liveness, timings.liveness, overrides.map(|probes| &probes.liveness)),
             probe(&handlers.readiness, timings.readiness, overrides.map(|probes| &probes.readiness)),
         ),
-        None => (yaml::Value::Null, yaml::Value::Null, yaml::Value::Null),
+        None => (placeholder(), yaml::Value::Null, yaml::Value::Null),
     };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));

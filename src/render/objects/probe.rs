@@ -1,5 +1,6 @@
 //! Container probes. They are lenient: a broker's recovery may take an hour, and a disk stall must not restart it.
 
+use crate::cluster::scripts::PLACEHOLDER_PROBE;
 use crate::render::subtree::{ListMerge, mapping, merge, sequence};
 use crate::yaml::{self, Node};
 
@@ -64,6 +65,14 @@ impl ProbeHandlers {
             readiness: ProbeHandler::Port(port),
         }
     }
+}
+
+/// Returns the startup probe of a container that serves nothing. Admission policies require a probe in each container.
+///
+/// It runs once. A liveness or readiness probe of a sidecar could take a working broker out of service.
+pub(super) fn placeholder() -> yaml::Value {
+    let timing = ProbeTiming { period: 1, timeout: 60, failure_threshold: 3600 };
+    probe(&ProbeHandler::Command(vec![PLACEHOLDER_PROBE.to_owned()]), timing, None)
 }
 
 /// Returns a probe with the user's overrides merged in.

@@ -30,12 +30,12 @@ pub fn fetch(request: &Request, collector: fn() -> String) -> Response {
     }
 }
 
-/// Reads the StatefulSets and PVCs that complete a snapshot. Returns `None` unless `response` holds one.
+/// Reads the Services and PVCs that complete a snapshot. Returns `None` unless `response` holds one.
 pub fn fetch_claims(request: &Request, response: &Response) -> Option<Response> {
     if request.query != Query::Snapshot || response.is_err() {
         return None;
     }
-    let list = get_yaml(request, "statefulsets,persistentvolumeclaims", Some(ROCKETMQ_SELECTOR));
+    let list = get_yaml(request, "services,persistentvolumeclaims", Some(ROCKETMQ_SELECTOR));
     Some(list.map(|text| Fetched { text, denied_kinds: Vec::new() }))
 }
 

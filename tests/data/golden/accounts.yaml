@@ -652,6 +652,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -678,6 +679,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1058,6 +1060,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -1262,6 +1266,13 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
       volumes:
       - name: config
         configMap:
@@ -1553,6 +1564,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2134,6 +2147,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2180,6 +2195,13 @@ spec:
           value: "-Dtls.enable=true"
         - name: RMQ_OWN_CLUSTER
           value: DefaultCluster
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m
@@ -2312,6 +2334,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2364,6 +2388,13 @@ spec:
           value: required
         - name: RMQ_AGENT_HEAP
           value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 50m

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-d76e5b
+  name: rocketmq-smoke-test-b3a284
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -99,6 +99,13 @@ spec:
           value: DefaultCluster
         - name: TIMEOUT
           value: "120"
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-bae325
+  name: rocketmq-smoke-test-e46d78
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -97,6 +97,13 @@ spec:
           value: DefaultCluster
         - name: TIMEOUT
           value: "120"
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m

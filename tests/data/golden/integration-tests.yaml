@@ -264,6 +264,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -972,6 +973,13 @@ spec:
           value: rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876
         - name: RMQ_AGENT_HEAP
           value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 50m

@@ -596,6 +596,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1064,6 +1065,13 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
       volumes:
       - name: config
         configMap:
@@ -1447,6 +1455,13 @@ spec:
           value: "rocketmq-broker=3"
         - name: RMQ_OWN_CLUSTER
           value: DefaultCluster
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m

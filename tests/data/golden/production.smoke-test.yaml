@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-8bbff2
+  name: rocketmq-smoke-test-d36c7b
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -85,6 +85,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -166,10 +168,18 @@ spec:
           value: "120"
         - name: JAVA_TOOL_OPTIONS
           value: "-Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false"
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m
-            memory: 128Mi
+          limits:
+            memory: 512Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

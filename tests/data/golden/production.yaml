@@ -217,6 +217,8 @@ spec:
           requests:
             cpu: 100m
             memory: 384Mi
+          limits:
+            memory: 768Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -568,6 +570,8 @@ spec:
           requests:
             cpu: 100m
             memory: 384Mi
+          limits:
+            memory: 768Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -658,6 +662,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -684,6 +689,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1065,6 +1071,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -1282,6 +1290,13 @@ spec:
         - name: ca-for-tls-verify
           mountPath: /run/tls-ca
           readOnly: true
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
       volumes:
       - name: config
         configMap:
@@ -1587,6 +1602,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -1699,6 +1716,8 @@ spec:
           requests:
             cpu: 500m
             memory: 1Gi
+          limits:
+            memory: 2Gi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -2487,6 +2506,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2535,10 +2556,18 @@ spec:
           value: "-Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false"
         - name: RMQ_OWN_CLUSTER
           value: DefaultCluster
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m
-            memory: 128Mi
+          limits:
+            memory: 1536Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -2676,6 +2705,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2729,10 +2760,18 @@ spec:
           value: /run/tls-ca/ca.crt
         - name: RMQ_AGENT_HEAP
           value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 50m
-            memory: 64Mi
+          limits:
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -2891,6 +2930,8 @@ spec:
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
         env:
+        - name: LC_ALL
+          value: C
         - name: POD_NAME
           valueFrom:
             fieldRef:
@@ -2939,10 +2980,18 @@ spec:
         - name: metrics
           containerPort: 5557
           protocol: TCP
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 50m
-            memory: 64Mi
+          limits:
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

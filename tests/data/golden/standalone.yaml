@@ -264,6 +264,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1236,6 +1237,13 @@ spec:
           value: "rocketmq-broker=1,rocketmq-broker-g1=1"
         - name: RMQ_OWN_CLUSTER
           value: DefaultCluster
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m

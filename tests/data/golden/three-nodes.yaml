@@ -353,6 +353,7 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
     rmq.dev/agent-source: agent/
@@ -1418,6 +1419,13 @@ spec:
           value: "rocketmq-broker=3"
         - name: RMQ_OWN_CLUSTER
           value: DefaultCluster
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 100m
@@ -1514,6 +1522,13 @@ spec:
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
         - name: RMQ_AGENT_HEAP
           value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         resources:
           requests:
             cpu: 50m

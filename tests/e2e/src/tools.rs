@@ -32,6 +32,10 @@ pub struct Tools {
     pub traefik: Option<PathBuf>,
     /// Helm 3 and Helm 4, if a scenario needs them.
     pub helm: Option<HelmTools>,
+    /// The directory of Argo CD, Redis and `crds`, if a scenario needs them.
+    pub argo_cd: Option<PathBuf>,
+    /// The directory of Flux's programs, `git-server` and `crds`, if a scenario needs them.
+    pub flux: Option<PathBuf>,
     /// The JDK directory, which contains `bin/java`.
     pub java_home: PathBuf,
     /// The JDK 8 directory, if a scenario needs it. All servers on simulated nodes then use it.
@@ -62,6 +66,8 @@ pub enum Tool {
     Java8,
     Prometheus,
     Traefik,
+    ArgoCd,
+    Flux,
     /// Real nodes instead of simulated ones.
     RealNodes,
     /// An additional RocketMQ version.
@@ -78,6 +84,8 @@ impl fmt::Display for Tool {
             Self::Java8 => out.write_str("java-8"),
             Self::Prometheus => out.write_str("prometheus"),
             Self::Traefik => out.write_str("traefik"),
+            Self::ArgoCd => out.write_str("argo-cd"),
+            Self::Flux => out.write_str("flux"),
             Self::RealNodes => out.write_str("real-nodes"),
             Self::RocketMq(version) => write!(out, "rocketmq {version}"),
         }

@@ -4,6 +4,7 @@ pub mod argo_cd;
 pub mod clients;
 pub mod coredns;
 pub mod crds;
+pub mod gitops;
 pub mod go;
 pub mod go_oracle;
 pub mod kubernetes;

@@ -79,6 +79,9 @@ pub(super) fn assess_change(
         ["env", variable] | ["env", variable, "value"] => assess_env_var(context, &container, variable),
         ["ports", port, ..] if port.contains("metrics") => assess_metrics_port(context, &container),
         ["ports", _, rest @ ..] => assess_port(&container, rest, change),
+        ["startupProbe"] if is_rendered && is_placeholder_switched(change) => {
+            Verdict::Harmless("the probe always succeeds")
+        }
         ["startupProbe" | "livenessProbe", ..] if server.is_some() && pod::is_coordinator_switched(pair) => {
             Verdict::Covered
         }
@@ -218,6 +221,9 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
     match name {
         "TZ" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
         "RMQ_LOG_FORMAT" if is_rendered => Verdict::Harmless("it only configures logging"),
+        "LC_ALL" if is_rendered && container.new.at("name") == "credentials" => {
+            harmless_if(new_value.as_deref().is_none_or(|locale| locale == "C"), "the script accepts only ASCII")
+        }
         "ROCKSDB_SHAREDLIB_DIR" if is_rendered => harmless_if(
             new_value.as_deref().is_none_or(|directory| directory == "/tmp"),
             "RocksDB extracts its library into the same volume",
@@ -267,6 +273,13 @@ fn assess_probe(
         }
         _ => NOT_ASSESSED,
     }
+}
+
+/// Returns true if the change adds or removes the probe of a container that serves nothing, without a delay.
+fn is_placeholder_switched(change: &Change<'_>) -> bool {
+    let probe = if change.is_addition() { change.new } else { change.old };
+    *probe.at("exec.command") == serde_json::json!([scripts::PLACEHOLDER_PROBE])
+        && probe.at("initialDelaySeconds").is_null()
 }
 
 /// Returns true if one of `rmq`'s two liveness probes for controllers replaces the other, as in an upgrade or rollback.

@@ -100,7 +100,7 @@ impl<'a> GuideSession<'a> {
     }
 
     /// Lets the steps use `kubectl exec` and `kubectl logs` on simulated nodes. Waits for the toolbox, if there is one.
-    fn install_kubectl_wrapper(&self) -> Result<()> {
+    pub fn install_kubectl_wrapper(&self) -> Result<()> {
         if self.testbed.node_mode() == NodeMode::Real {
             return Ok(());
         }

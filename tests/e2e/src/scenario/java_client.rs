@@ -50,6 +50,8 @@ pub enum ClientKind {
         /// The trusted CA certificates.
         ca_bundle: String,
     },
+    /// Like `Secured`, through the proxy at this address.
+    SecuredProxy { proxy: String, credentials: [&'static str; 2], ca_bundle: String },
     /// A client on the external network with ACL, TLS and otherwise default settings.
     SecuredExternal { name_servers: String, credentials: [&'static str; 2], ca_bundle: String },
     /// A client on the external network.
@@ -98,6 +100,7 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     let name_servers = match kind {
         ClientKind::External { name_servers, .. }
         | ClientKind::SecuredExternal { name_servers, .. }
+        | ClientKind::SecuredProxy { proxy: name_servers, .. }
         | ClientKind::DefaultSettings { name_servers, .. }
         | ClientKind::Authenticated { name_servers, .. } => name_servers.clone(),
         ClientKind::InCluster
@@ -111,7 +114,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
         mounts: vec![jars.clone(), classes.clone(), dir.clone()],
         variables: match kind {
-            ClientKind::Secured { ca_bundle, .. } | ClientKind::SecuredExternal { ca_bundle, .. } => {
+            ClientKind::Secured { ca_bundle, .. }
+            | ClientKind::SecuredProxy { ca_bundle, .. }
+            | ClientKind::SecuredExternal { ca_bundle, .. } => {
                 vec![java_tls_env_var(&dir, ca_bundle)?]
             }
             // docs/clients.md recommends this setting.
@@ -127,9 +132,9 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         ClientKind::DefaultSettings { credentials, .. }
         | ClientKind::SecuredExternal { credentials, .. }
         | ClientKind::Version4 { credentials } => (DEFAULT_ROUTE_REFRESH, *credentials),
-        ClientKind::Secured { credentials, .. } | ClientKind::Authenticated { credentials, .. } => {
-            (ROUTE_REFRESH_INTERVAL, *credentials)
-        }
+        ClientKind::Secured { credentials, .. }
+        | ClientKind::SecuredProxy { credentials, .. }
+        | ClientKind::Authenticated { credentials, .. } => (ROUTE_REFRESH_INTERVAL, *credentials),
         ClientKind::AvoidingFailedGroups => (DEFAULT_ROUTE_REFRESH, ["", ""]),
         _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };

@@ -41,6 +41,7 @@ mod forwarding;
 mod frozen;
 mod full_load;
 mod gaps;
+mod gitops;
 mod group_avoidance;
 mod groups;
 mod guide;
@@ -72,6 +73,7 @@ mod placement;
 mod plan;
 mod processes;
 mod production;
+mod production_limits;
 mod proxies;
 mod proxy_restart;
 mod quorum_lost;
@@ -263,6 +265,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::rollouts::ENABLED,
     &acl::rollouts::VERSION_5_5_1,
     &production::SCENARIO,
+    &production_limits::SCENARIO,
     &credential_rotation::SCENARIO,
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,
@@ -297,6 +300,10 @@ pub const ALL: &[&Scenario] = &[
     &recovery::controllers_lost::SCENARIO,
     &recovery::behind::SCENARIO,
     &tasks::SCENARIO,
+    &gitops::lifecycle::ARGO_CD,
+    &gitops::label_tracking::SCENARIO,
+    &gitops::lifecycle::HELM_RELEASE,
+    &gitops::lifecycle::KUSTOMIZATION,
     &doc_commands::README_SCENARIO,
     &doc_commands::SCENARIO,
 ];
@@ -401,7 +408,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 11;
+        let named_tier_count = 15;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

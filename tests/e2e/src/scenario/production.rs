@@ -30,7 +30,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 /// The test client uses two consumer groups of its own.
-const ARGUMENTS: [&str; 4] = ["-f", "examples/production.yaml", "--set", "acl.users[0].rules[1].group=*"];
+pub(super) const ARGUMENTS: [&str; 4] = ["-f", "examples/production.yaml", "--set", "acl.users[0].rules[1].group=*"];
 
 const TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -72,15 +72,19 @@ pub(super) fn prepare<'a>(testbed: &'a Arc<Testbed>, extra_args: &[&str]) -> Res
 /// Starts an idle client of the ACL user `orders`, in a namespace that may connect.
 pub(super) fn connect<'a>(release: &'a Release, guide: &GuideSession) -> Result<Traffic<'a>> {
     let testbed = &release.testbed;
-    let template = "--template={{.data.password | base64decode}}";
-    let password =
-        capture_stdout(testbed.kubectl().args(["-n", NAMESPACE, "get", "secret", "orders-account", template]))?;
-    let credentials = ["orders", &*String::from_utf8(password)?.leak()];
+    let credentials = orders_credentials(testbed)?;
     let ca_bundle = std::fs::read_to_string(guide.shell.dir.join("ca.crt"))?;
     let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::Secured { credentials, ca_bundle })?;
     register_as_pod(testbed, &*traffic.host()?, "shop")?;
     traffic.await_first_message()?;
     Ok(traffic)
+}
+
+pub(super) fn orders_credentials(testbed: &Testbed) -> Result<[&'static str; 2]> {
+    let template = "--template={{.data.password | base64decode}}";
+    let password =
+        capture_stdout(testbed.kubectl().args(["-n", NAMESPACE, "get", "secret", "orders-account", template]))?;
+    Ok(["orders", String::from_utf8(password)?.leak()])
 }
 
 /// Creates a namespace with a Pod object that has the address of `host`, so that NetworkPolicies can select it.

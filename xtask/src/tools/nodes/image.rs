@@ -27,7 +27,8 @@ const DEBIAN_PACKAGES: [&str; 10] =
     ["bash", "coreutils", "dash", "findutils", "grep", "hostname", "openssl", "sed", "tar", "util-linux"];
 
 /// Shared libraries that the JVM or the DNS resolver loads at run time. `ldd` does not list them.
-const DLOPENED_LIBRARIES: [&str; 8] = [
+const DLOPENED_LIBRARIES: [&str; 9] = [
+    "libcrypt.so.1",
     "libdl.so.2",
     "libgcc_s.so.1",
     "libm.so.6",

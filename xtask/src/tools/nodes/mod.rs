@@ -71,7 +71,7 @@ pub fn link_control_plane() -> Result<PathBuf> {
 }
 
 /// Returns a conda environment with these packages.
-fn create_conda_env(name: &str, packages: &[&str]) -> Result<PathBuf> {
+pub(super) fn create_conda_env(name: &str, packages: &[&str]) -> Result<PathBuf> {
     let directory = cache::get_or_build(name, packages, |directory| {
         let mut create = Command::new("micromamba");
         create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--root-prefix"]);

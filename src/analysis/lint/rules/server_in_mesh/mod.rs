@@ -5,10 +5,10 @@
 //! - linkerd/linkerd2, issue 7777.
 
 use super::{Check, LintContext, ModelCheck, Rule, Server};
-use crate::analysis::discovery::string_entries;
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::k8s::mesh;
+use crate::yaml::string_map;
 
 pub(crate) const CODE: Code = Code { number: 343, name: "server-in-mesh" };
 
@@ -31,7 +31,7 @@ fn check_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> 
     let metadata = server.object.get_path(&["spec", "template", "metadata"]).or(server.object.get("metadata"))?;
     let labels = metadata.get("labels");
     let annotations = metadata.get("annotations");
-    let key = mesh::injection_request(&string_entries(labels), &string_entries(annotations))?;
+    let key = mesh::injection_request(&string_map(labels), &string_map(annotations))?;
 
     let value = labels.into_iter().chain(annotations).find_map(|map| map.get(key))?;
     Some(Diagnostic::warning(CODE, message(key)).at(value.location).help(HELP))

@@ -1,0 +1,26 @@
+// Serves the Git repositories in a directory over HTTP, because Flux cannot read a local repository.
+//
+// Usage: git-server ADDRESS DIRECTORY
+package main
+
+import (
+	"log"
+	"net/http"
+	"net/http/cgi"
+	"os"
+	"os/exec"
+)
+
+func main() {
+	git, err := exec.LookPath("git")
+	if err != nil {
+		log.Fatal(err)
+	}
+
+	backend := &cgi.Handler{
+		Path: git,
+		Args: []string{"http-backend"},
+		Env:  []string{"GIT_PROJECT_ROOT=" + os.Args[2], "GIT_HTTP_EXPORT_ALL=1"},
+	}
+	log.Fatal(http.ListenAndServe(os.Args[1], backend))
+}
