@@ -60,14 +60,16 @@ controller:
   size: 20Gi
   resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
 
-# The default requests of these components and of the controllers do not cover their JVMs.
+# The default requests of the name servers and the controllers do not cover their JVMs.
 namesrv:
   resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
-console:
-  resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}
+
+# RocketMQ Dashboard holds the administrator's password. To enable it, replace the next line with the one below it.
+console: {enabled: false}
+# console: {resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}}
 
 # Admission policies often require a memory limit in every container. Each of these fits its JVM.
-toolbox: {resources: {limits: {memory: 1536Mi}}}
-topicsJob: {resources: {limits: {memory: 384Mi}}}
-aclSync: {resources: {limits: {memory: 384Mi}}}
-smokeTest: {resources: {limits: {memory: 512Mi}}}
+toolbox: {resources: {requests: {memory: 128Mi}, limits: {memory: 1536Mi}}}
+topicsJob: {resources: {requests: {memory: 64Mi}, limits: {memory: 384Mi}}}
+aclSync: {resources: {requests: {memory: 64Mi}, limits: {memory: 384Mi}}}
+smokeTest: {resources: {requests: {memory: 128Mi}, limits: {memory: 512Mi}}}

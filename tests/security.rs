@@ -153,7 +153,7 @@ fn plan_assesses_security_changes() {
 
 #[test]
 fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
-    let mut all = objects(PRODUCTION, "");
+    let mut all = objects(PRODUCTION, "--set console.enabled=true");
     all.extend(objects(PRODUCTION, "--only smoke-test"));
     let containers: Vec<&Value> =
         all.iter().filter_map(|object| object["spec"]["template"]["spec"]["containers"].as_array()).flatten().collect();

@@ -40,7 +40,16 @@ impl Cluster {
         self.agent().is_none_or(|agent| agent.embed)
     }
 
-    /// Returns true if the Pods of a role mount the Java agent's ConfigMap.
+    pub(crate) fn has_jars_in_image(&self) -> bool {
+        self.agent().is_some_and(|agent| agent.in_image)
+    }
+
+    /// Returns true if the Pods of a role load a jar from the image, and so check its version first.
+    pub(crate) fn checks_image(&self, role: Role) -> bool {
+        self.has_jars_in_image() && (self.mounts_agent(role) || self.loads_acl_provider(role))
+    }
+
+    /// Returns true if the Pods of a role use the Java agent's files, from a ConfigMap or from the image.
     pub(crate) fn mounts_agent(&self, role: Role) -> bool {
         // `joined` lists the name servers of another RocketMQ cluster (`namesrv.join`).
         let joins_other_cluster = !self.name_servers.joined.is_empty();

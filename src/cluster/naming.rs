@@ -28,6 +28,8 @@ pub(crate) const STORE_DIR: &str = "/home/rocketmq/store";
 pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The init container of `broker.rebuild`.
 pub(crate) const REBUILD_CONTAINER: &str = "rebuild";
+/// The init container of `agent.inImage`.
+pub(crate) const IMAGE_CHECK_CONTAINER: &str = "check-image";
 /// The volume with the toolbox's scripts.
 pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 

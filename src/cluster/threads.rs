@@ -53,7 +53,7 @@ impl Cluster {
 }
 
 /// Returns true for the official image. A custom image may have a newer Java, which counts all cores of the node.
-fn runs_java_8(process: &Process) -> bool {
+pub(crate) fn runs_java_8(process: &Process) -> bool {
     let image = Image::from_reference(&process.origin);
     image.is_official() && image.tag.is_none_or(|tag| !tag.contains("jdk"))
 }

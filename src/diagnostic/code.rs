@@ -253,6 +253,17 @@ codes! {
     /// `rmq lint --production`: a newer `rmq` can upgrade RocketMQ, because the values name no version.
     /// Fix: set `version` to the version that the cluster runs.
     PRODUCTION_UNPINNED_VERSION = 77 "production-unpinned-version";
+    /// `rmq lint --production`: an application or an added container can read the administrator's password or the
+    /// private key.
+    /// Fix: give it an ACL user and a Secret of its own.
+    PRODUCTION_SHARED_CREDENTIALS = 78 "production-shared-credentials";
+    /// `rmq lint --production`: a Pod runs as root, has added capabilities, or can access its node or the Kubernetes
+    /// API.
+    /// Fix: remove the field that the finding names.
+    PRODUCTION_PRIVILEGED_POD = 79 "production-privileged-pod";
+    /// `rmq lint --production`: an override can disable a protection, and `rmq` cannot tell whether it does.
+    /// Fix: remove the override, or check it yourself and add an `rmq:ignore` comment.
+    PRODUCTION_UNKNOWN_OVERRIDE = 80 "production-unknown-override";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

@@ -48,6 +48,20 @@ pub(crate) fn is_cluster_name(address: &str) -> bool {
         || [".svc", ".svc.cluster.local"].iter().any(|suffix| host.ends_with(suffix))
 }
 
+pub(crate) fn is_dns_label(text: &str) -> bool {
+    text.len() <= 63 && has_dns_label_syntax(text)
+}
+
+pub(crate) fn is_dns_subdomain(text: &str) -> bool {
+    text.len() <= 253 && text.split('.').all(has_dns_label_syntax)
+}
+
+/// Returns true if `text` has the syntax of a DNS label, whatever its length.
+fn has_dns_label_syntax(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
+}
+
 /// Returns true for `localhost`, a loopback address, or an unspecified address such as `0.0.0.0`. A client that
 /// connects to any of them reaches its own host.
 pub(crate) fn is_loopback(host: &str) -> bool {

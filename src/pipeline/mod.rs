@@ -15,6 +15,7 @@ mod survey;
 mod survival;
 
 use crate::analysis::lint::values::checked_cluster;
+use crate::cluster::acl_users::SYNC_COMPONENT;
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostics, Report, Severity};
@@ -191,6 +192,9 @@ fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, Str
     let mut uses = Vec::new();
     for process in cluster.processes() {
         record_image_use(&mut uses, &process.image, &process.origin, process.role.label());
+    }
+    if cluster.acl_sync().is_some() {
+        record_image_use(&mut uses, &cluster.image.reference, &cluster.image.origin, SYNC_COMPONENT);
     }
     for process in cluster.processes() {
         let containers = process.workload.init_containers.iter().chain(&process.workload.sidecars);

@@ -56,8 +56,8 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         ..release.clone()
     };
     let mut rendered = Sources::new();
-    let (before, old_traffic) = to_manifests(sources, old, old_file, &release, &mut rendered)?;
-    let (after, new_traffic) = to_manifests(sources, new, new_file, &release, &mut rendered)?;
+    let (before, old_traffic, old_findings) = to_manifests(sources, old, old_file, &release, &mut rendered)?;
+    let (after, new_traffic, new_findings) = to_manifests(sources, new, new_file, &release, &mut rendered)?;
     let [before, after] = [before, after].map(|manifests| match manifests {
         ManifestSource::UserProvided(file) => (sources, file),
         ManifestSource::Rendered(file) => (&rendered, file),
@@ -69,7 +69,7 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         let help = "pass the manifests or values from before and after the change, with the same cluster name";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
-    Ok(plan::assess(&old_side.with_traffic(old_traffic), &new_side.with_traffic(new_traffic)))
+    Ok(plan::assess(&old_side.with_values(old_traffic, old_findings), &new_side.with_values(new_traffic, new_findings)))
 }
 
 /// Returns the file of `input` if it contains manifests, or `None` if the input is values.
@@ -81,37 +81,37 @@ fn manifest_file(sources: &Sources, input: &Input) -> Result<Option<SourceId>, D
 /// Converts an input to manifests. Values are rendered, and `RocketMQCluster` documents are post-rendered.
 ///
 /// `manifest_file` is the file of `input`, or `None` if `input` is values. Generated manifests are added to `rendered`.
-/// Also returns the `traffic` of each cluster, which manifests do not contain.
+/// Also returns the `traffic` of each cluster and the findings about the values, which manifests do not contain.
 fn to_manifests(
     sources: &Sources,
     input: &Input,
     manifest_file: Option<SourceId>,
     release: &RequestedRelease,
     rendered: &mut Sources,
-) -> Result<(ManifestSource, Vec<Traffic>), Diagnostics> {
+) -> Result<(ManifestSource, Vec<Traffic>, Option<Diagnostics>), Diagnostics> {
     let cluster_inputs = manifest_file.map(|file| super::cluster_documents(sources, file)).unwrap_or_default();
-    let (text, traffic): (String, _) = match manifest_file {
+    let (text, traffic, findings): (String, _, _) = match manifest_file {
         Some(file) if cluster_inputs.is_empty() => {
-            return Ok((ManifestSource::UserProvided(file), Vec::new()));
+            return Ok((ManifestSource::UserProvided(file), Vec::new(), None));
         }
         Some(file) => {
             let report = super::post_render(sources, file, &Config::default(), release);
-            let post_rendered = report.value.ok_or(report.diagnostics)?;
+            let post_rendered = report.value.ok_or_else(|| report.diagnostics.clone())?;
             let text = post_rendered.texts(sources.text(file)).collect();
             let traffic_of = |cluster_input: &Input| {
                 let cluster = super::cluster(sources, std::slice::from_ref(cluster_input), release).value?;
                 Traffic::new(&cluster)
             };
-            (text, cluster_inputs.iter().filter_map(traffic_of).collect())
+            (text, cluster_inputs.iter().filter_map(traffic_of).collect(), report.diagnostics)
         }
         None => {
             let report = super::render(sources, std::slice::from_ref(input), release, &[]);
-            let manifests = report.value.ok_or(report.diagnostics)?;
+            let manifests = report.value.ok_or_else(|| report.diagnostics.clone())?;
             let texts: Vec<_> = manifests.objects.iter().map(|object| object.text.as_str()).collect();
-            (texts.join("---\n"), Traffic::new(&manifests.cluster).into_iter().collect())
+            (texts.join("---\n"), Traffic::new(&manifests.cluster).into_iter().collect(), report.diagnostics)
         }
     };
-    Ok((ManifestSource::Rendered(rendered.add("", text)), traffic))
+    Ok((ManifestSource::Rendered(rendered.add("", text)), traffic, Some(findings)))
 }
 
 /// Finds a cluster in `file` that matches `requested`, and returns its release name and namespace.

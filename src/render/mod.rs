@@ -14,6 +14,7 @@ mod object_size;
 mod objects;
 pub(crate) mod patch;
 mod patch_repair;
+mod pod_check;
 pub mod rationale;
 mod select;
 mod subtree;
@@ -24,7 +25,7 @@ use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
 use environment::Templates;
 use objects::Object;
-pub(crate) use objects::generated_heap_mib;
+pub(crate) use objects::{BuildContext, generated_heap_mib};
 pub use objects::{UID, deadline};
 
 #[cfg(not(test))]
@@ -253,7 +254,10 @@ pub(crate) fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<
 /// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
 pub(crate) fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
     Report::from(render(cluster, selectors)).and_then(|mut objects| {
-        let diagnostics = patch::apply(cluster, &mut objects);
+        let mut diagnostics = patch::apply(cluster, &mut objects);
+        if !diagnostics.has_errors() {
+            diagnostics.extend(pod_check::check(cluster, &objects));
+        }
         Report::ok(objects).prepend(diagnostics).fail_on_errors()
     })
 }

@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 
 use crate::cluster::agent_command;
 use crate::cluster::naming::{
-    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, SCRIPTS_VOLUME,
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, IMAGE_CHECK_CONTAINER,
+    SCRIPTS_VOLUME,
 };
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
@@ -43,6 +44,10 @@ pub(super) fn missing_parts(original: &Node, patched: &Node) -> Vec<String> {
         if find_by_name(patched.items("volumes"), volume).is_none_or(|kept| kept.get("configMap").is_none()) {
             missing.push(format!("volumes[{}]", name(volume).unwrap_or_default()));
         }
+    }
+    let image_check = original.items("initContainers").iter().find(|item| name(item) == Some(IMAGE_CHECK_CONTAINER));
+    if image_check.is_some_and(|check| find_by_name(patched.items("initContainers"), check).is_none()) {
+        missing.push(format!("initContainers[{IMAGE_CHECK_CONTAINER}]"));
     }
     for list in ["initContainers", "containers"] {
         for new in patched.items(list) {
@@ -96,6 +101,11 @@ pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
             restore_volume(original_spec, patched_spec, volume);
         }
     }
+    for container in items_mut(patched_spec, "containers").into_iter().flatten() {
+        if let Some(old) = find_by_name(original_spec.items("containers"), container) {
+            restore_jvm_option(old, container);
+        }
+    }
 }
 
 fn restore_volume(original_spec: &Node, patched_spec: &mut Node, volume: &Node) {
@@ -106,7 +116,6 @@ fn restore_volume(original_spec: &Node, patched_spec: &mut Node, volume: &Node) 
             if let Some(mount) = find_by_name(old.items("volumeMounts"), volume) {
                 append_if_missing(container, "volumeMounts", mount);
             }
-            restore_jvm_option(old, container);
         }
     }
 }

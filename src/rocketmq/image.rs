@@ -16,8 +16,8 @@ pub struct Image {
 /// The repositories of the official server image, in any registry or mirror.
 const OFFICIAL_REPOSITORIES: [&str; 2] = ["apache/rocketmq", "apacherocketmq/rocketmq"];
 
-/// Tag suffixes that denote a variant of the same RocketMQ version.
-const TAG_VARIANT_SUFFIXES: [&str; 4] = ["alpine", "centos", "jdk", "ubuntu"];
+/// Tag suffixes that denote a variant of the same RocketMQ version. `rmq-` marks an image with `rmq`'s jars.
+const TAG_VARIANT_SUFFIXES: [&str; 5] = ["alpine", "centos", "jdk", "rmq-", "ubuntu"];
 
 impl Image {
     /// Parses an image reference.
@@ -50,6 +50,11 @@ impl Image {
             Some(_) => return None,
         };
         Version::parse(number.strip_prefix('v').unwrap_or(number))
+    }
+
+    /// Returns the tag without the suffix that `rmq images --build-context` suggests.
+    pub(crate) fn base_tag(&self) -> Option<&str> {
+        self.tag.as_deref()?.split("-rmq-").next()
     }
 
     /// Infers the RocketMQ version from the image. Only 4.x and 5.x tags are trusted, because private images may use

@@ -6,6 +6,7 @@
 //! **Invariant:** every fact cites its source: a path and version in the RocketMQ source tree, an upstream issue, or a
 //! test against the real program.
 
+pub(crate) mod delay_levels;
 mod failover;
 mod image;
 pub(crate) mod jvm;

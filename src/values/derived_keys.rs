@@ -7,6 +7,10 @@ use crate::rocketmq::keys::{ConfigClass, ConfigFile, Key, Table};
 pub(crate) const OTLP_HELP: &str = "remove it: the servers offer Prometheus metrics (`metrics.enabled`); for OTLP, \
                                     scrape them with an OpenTelemetry Collector, as in docs/metrics.md";
 
+/// The help for a key that moves the proxy into the broker's process.
+pub(crate) const LOCAL_PROXY_HELP: &str =
+    "remove it: proxies always run in their own Pods; for a small cluster, set `proxy.replicas: 1`";
+
 /// The broker.conf keys that `rmq` sets in every mode, as (key, help shown if the user sets the key).
 pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("brokerClusterName", "set `clusterName`"),
@@ -23,7 +27,7 @@ pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("metricsPromExporterPort", "set `metrics.port`"),
     ("namesrvAddr", "set `namesrv.replicas` and `namesrv.port`: `rmq` lists all name servers"),
     ("rocketmqHome", "set `image.home`"),
-    ("storePathCommitLog", "remove it: it stops DLedger from deleting expired files (apache/rocketmq issue 9854)"),
+    ("storePathCommitLog", "remove it: `rmq` supports one volume per broker; use a larger one, or add a broker group"),
     ("storePathRootDir", "set `broker.groupOverrides.INDEX.storePath`"),
 ];
 

@@ -121,6 +121,21 @@ impl Loaded {
         let walk = path::walk(&self.tree, path);
         walk.is_found && walk.node.value != crate::yaml::Value::Null
     }
+
+    /// Returns the values with the fields at these dot-separated paths unset.
+    pub(crate) fn without(&self, paths: &[String]) -> Option<Self> {
+        let mut tree = self.tree.clone();
+        for path in paths {
+            let mut keys = path.split('.');
+            let last = keys.next_back()?;
+            if let Some(parent) = tree.at_mut(&keys.fold(FieldPath::root(), FieldPath::key))
+                && let crate::yaml::Value::Mapping(section) = &mut parent.value
+            {
+                section.remove(last);
+            }
+        }
+        Some(Self { values: decode(&with_defaults(&tree)).ok()?, tree, ..self.clone() })
+    }
 }
 
 /// Merges the inputs, validates the result against the field table, and applies defaults.

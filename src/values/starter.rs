@@ -70,9 +70,14 @@ pub(crate) enum Profile {
 /// direct memory, which Java limits to the heap's size.
 const SMALL_JVM_RESOURCES: &str = "{requests: {memory: 384Mi}, limits: {memory: 768Mi}}";
 
-/// The memory limits of the components that have none by default. The image starts `mqadmin` with a heap of 1 GiB.
-const HELPER_LIMITS: [(&str, &str); 4] =
-    [("toolbox", "1536Mi"), ("topicsJob", "384Mi"), ("aclSync", "384Mi"), ("smokeTest", "512Mi")];
+/// The memory request and limit of the components that have no limit by default. The image starts `mqadmin` with a heap
+/// of 1 GiB.
+const HELPER_MEMORY: [(&str, &str, &str); 4] = [
+    ("toolbox", "128Mi", "1536Mi"),
+    ("topicsJob", "64Mi", "384Mi"),
+    ("aclSync", "64Mi", "384Mi"),
+    ("smokeTest", "128Mi", "512Mi"),
+];
 
 /// Generates the text of the starter values file.
 pub fn starter(options: &Starter) -> String {
@@ -132,10 +137,11 @@ pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profil
     }
     writer.write_section("external");
     writer.write_string("external.type", options.external.as_str());
-    writer.write_section("console");
-    writer.write_default("console.enabled");
     if profile == Profile::Production {
-        writer.write_field("", "console.resources", "{requests: {memory: 1Gi}, limits: {memory: 1Gi}}");
+        writer.write_disabled_console();
+    } else {
+        writer.write_section("console");
+        writer.write_default("console.enabled");
     }
     writer.out.push('\n');
     writer.write_field(optional, "topics", "[{name: orders}]");
@@ -272,7 +278,13 @@ impl StarterWriter {
         self.write_section("networkPolicy");
         self.write_field("", "networkPolicy.enabled", "true");
         self.write_section("networkPolicy.clients");
-        self.write_line(2, &format!("- namespace: {}", write::scalar(&options.namespace)));
+        let comment = Localized(
+            "Name your application's namespace. Do not run it in RocketMQ's: whoever can create a Pod there can read \
+             the administrator's password.",
+            "请填写应用所在的命名空间。不要把应用放在 RocketMQ 的命名空间中：能在其中创建 Pod 的人都能读取管理员密码。",
+        );
+        write_comment(&mut self.out, 2, comment.text(self.language));
+        self.write_line(2, if options.namespace == "shop" { "- namespace: orders" } else { "- namespace: shop" });
         if options.external != Exposure::Inside {
             let comment = Localized(
                 "Connections through node ports come from node addresses. Narrow this block to your nodes' networks.",
@@ -292,6 +304,18 @@ impl StarterWriter {
         self.write_line(2, "# `{enabled: true, labels: {release: kube-prometheus-stack}}`");
     }
 
+    fn write_disabled_console(&mut self) {
+        let comment = Localized(
+            "RocketMQ Dashboard holds the administrator's password. To enable it, replace the next line with the one \
+             below it.",
+            "RocketMQ Dashboard 持有管理员密码。要启用它，请用再下一行替换下一行。",
+        );
+        self.out.push('\n');
+        write_comment(&mut self.out, 0, comment.text(self.language));
+        self.write_line(0, "console: {enabled: false}");
+        self.write_line(0, "# console: {resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}}");
+    }
+
     fn write_helper_limits(&mut self) {
         let comment = Localized(
             "Admission policies often require a memory limit in every container. Each of these fits its JVM.",
@@ -299,8 +323,9 @@ impl StarterWriter {
         );
         self.out.push('\n');
         write_comment(&mut self.out, 0, comment.text(self.language));
-        for (section, limit) in HELPER_LIMITS {
-            self.write_line(0, &format!("{section}: {{resources: {{limits: {{memory: {limit}}}}}}}"));
+        for (section, request, limit) in HELPER_MEMORY {
+            let resources = format!("{{requests: {{memory: {request}}}, limits: {{memory: {limit}}}}}");
+            self.write_line(0, &format!("{section}: {{resources: {resources}}}"));
         }
     }
 

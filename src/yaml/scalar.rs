@@ -120,8 +120,8 @@ fn resolve_timestamp(text: &str) -> Option<Value> {
 
 /// Decodes base64 as Go does, ignoring line endings.
 pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
-    let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
-    GeneralPurpose::new(&alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true)).decode(bytes).ok()
+    let joined: String = text.split('\n').flat_map(|line| line.split('\r')).collect();
+    GeneralPurpose::new(&alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true)).decode(joined).ok()
 }
 
 /// Encodes bytes as padded base64, on one line.

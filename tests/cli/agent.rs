@@ -158,3 +158,31 @@ fn plan_judges_a_restart_by_the_pods_that_stop() {
         assert!(!text.contains("not assessed"), "{text}");
     }
 }
+
+#[test]
+fn with_the_jars_in_the_image_every_pod_that_needs_them_checks_it() {
+    for mode in MODES {
+        for acl in ["", ACL] {
+            let values = format!("{mode}{acl}topics: [{{name: a}}]\n");
+            let mounted = run(&["render"], &values);
+            if mounted.code != 0 {
+                continue;
+            }
+
+            let values = format!("{values}agent: {{inImage: true}}\n");
+            let in_image = run(&["render"], &values).success();
+            assert!(!in_image.contains("binaryData") && !in_image.contains("name: rmq-a"), "{values}");
+            let pods = mounted.stdout.split("\n---\n").filter(|object| object.contains("- name: rmq-a"));
+            assert_eq!(in_image.matches("name: check-image").count(), pods.count(), "{values}");
+            assert_eq!(in_image.matches("-javaagent:").count(), mounted.stdout.matches("-javaagent:").count());
+
+            let findings = rmq(["lint", "-"]).stdin(&*in_image).run().stdout;
+            let expected = rmq(["lint", "-"]).stdin(&*mounted.stdout).run().stdout;
+            assert_eq!(findings.lines().last(), expected.lines().last(), "{values}{findings}");
+        }
+    }
+
+    let hidden = "agent: {inImage: true}\nbroker:\n  extraVolumes: [{name: a, emptyDir: {}}]\n  \
+                  extraVolumeMounts: [{name: a, mountPath: /opt}]\n";
+    assert!(run(&["render"], hidden).stderr.contains("hides `/opt/rmq-agent` in the image"));
+}

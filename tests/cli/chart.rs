@@ -117,3 +117,12 @@ fn invalid_calls_write_nothing() {
     assert!(rmq(["render", "-o", "chart"]).run().failure().contains("add `--output-dir DIR`"));
     assert!(rmq(["render", "--chart-version", "1.2.3"]).run().failure().contains("needs `-o chart`"));
 }
+
+#[test]
+fn replacing_the_chart_of_another_cluster_is_reported() {
+    let dir = TempDir::new();
+    export(&dir, &["orders", "-n", "mq"]).run().success();
+    for (args, is_reported) in [(&["orders", "-n", "mq"][..], false), (&["orders"], true), (&[], true)] {
+        assert_eq!(export(&dir, args).run().stderr.contains("replaces that of"), is_reported, "{args:?}");
+    }
+}

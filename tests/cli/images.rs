@@ -76,3 +76,24 @@ fn a_copy_script_without_a_target_registry_is_an_error() {
     let stderr = rmq(["images", "--script", "nerdctl"]).run().failure();
     assert!(stderr.contains("specify a registry with `--to`"), "{stderr}");
 }
+
+#[test]
+fn the_build_context_has_the_jars_and_replaces_only_its_own_files() {
+    let dir = TempDir::new().with_file("own/Dockerfile", "FROM scratch\n");
+    let write = |directory: &str, values: &str| {
+        rmq(["images", "--build-context", directory, "--set", values]).current_dir(dir.path()).run()
+    };
+    write("image", "version=5.5.1").success();
+    write("image", "image.registry=r.example,image.home=/opt/a $b").success();
+
+    let dockerfile = dir.read("image/Dockerfile");
+    assert!(dockerfile.contains("\nFROM r.example/apache/rocketmq:5.5.0\n"), "{dockerfile}");
+    assert!(dockerfile.contains(r#""/opt/a \\$b/lib/rmq-acl.jar""#), "{dockerfile}");
+    let jar = std::fs::read(dir.path().join("image/rmq-agent.jar")).unwrap();
+    assert_eq!(jar, include_bytes!("../../agent/rmq-agent.jar"));
+    let manifests = rmq(["render", "--set", "agent.inImage=true"]).run().success();
+    assert!(manifests.contains(&dir.read("image/version")));
+
+    assert!(write("own", "version=5.5.0").stderr.contains("was not written by `rmq`"));
+    assert_eq!(dir.list("own"), ["Dockerfile"]);
+}

@@ -15,8 +15,8 @@ fn lint(input: &str) -> CommandOutput {
 fn each_omission_fails_only_the_checklist() {
     assert_eq!(lint(PRODUCTION).code, 0);
     for (old, new, codes) in [
-        ("acl:\n  enabled: true", "acl:\n  enabled: false", &["RMQ070", "RMQ074"][..]),
-        ("sync: prune", "sync: prune\n  enforce: false", &["RMQ070"]),
+        ("acl:\n  enabled: true", "acl:\n  enabled: false", &["RMQ070"][..]),
+        ("sync: prune", "sync: prune\n  enforce: false", &["RMQ070", "RMQ712"]),
         ("sync: prune", "sync: update", &["RMQ071"]),
         ("tls:\n  enabled: true", "tls:\n  enabled: false", &["RMQ072"]),
         ("verify: true", "mode: preferred", &["RMQ072"]),
@@ -25,7 +25,7 @@ fn each_omission_fails_only_the_checklist() {
         ("traffic: {perSecond: 200, size: 1Ki}", "", &["RMQ076"]),
         ("version: 5.5.0", "", &["RMQ077"]),
         ("memory: 384Mi", "memory: 256Mi", &["RMQ341", "RMQ341"]),
-        ("{requests: {memory: 1Gi}, limits: {memory: 1Gi}}", "{}", &["RMQ341"]),
+        ("console: {enabled: false}", "", &["RMQ341"]),
     ] {
         let input = PRODUCTION.replace(old, new);
         let output = lint(&input);
@@ -86,5 +86,5 @@ fn common_admission_policies_accept_the_production_profile() {
         let values = rmq(["init", "--profile", "production", "--mode", mode]).run().success();
         assert_eq!(rejected_containers(&values), [""; 0], "{mode}");
     }
-    assert_eq!(rejected_containers("{}"), ["namesrv", "controller", "toolbox", "smoke-test"]);
+    assert_eq!(rejected_containers("{}"), ["namesrv", "controller", "console", "toolbox", "smoke-test"]);
 }

@@ -38,6 +38,7 @@ mod pasted;
 mod patches;
 mod platform;
 mod post_render;
+mod production_gate;
 mod render;
 mod resource_list;
 mod retention;

@@ -128,3 +128,20 @@ fn a_rebuild_names_its_survivor_and_its_removal_warns_of_old_volumes() {
     let printed = plan_text(&assess(&first, &plain));
     assert!(printed.contains("until every old volume"), "{printed}");
 }
+
+#[test]
+fn moving_the_jars_into_the_image_and_upgrading_them_only_restarts() {
+    let mounted = format!("{ALL_COMPONENTS_VALUES}acl: {{enabled: true, adminSecret: a, sync: update}}\n");
+    let in_image = format!("{mounted}agent: {{inImage: true}}\nimage: {{tag: 5.5.0-rmq-1}}\n");
+    assert_only_restarts(&assess(&mounted, &in_image));
+    assert_only_restarts(&assess(&in_image, &mounted));
+
+    let variable = "name: RMQ_AGENT_VERSION\n              value: ";
+    let current = render(&in_image);
+    let (_, rest) = current.split_once(variable).unwrap();
+    let earlier = apply_replacements(&current, &[(rest.lines().next().unwrap(), "earlier"), ("-topics-", "-topics-1")]);
+    assert_only_restarts(&assess(&earlier.replace("5.5.0-rmq-1", "5.5.0-rmq-0"), &current));
+
+    let forgotten = assess(&earlier, &current);
+    assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
+}

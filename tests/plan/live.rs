@@ -133,3 +133,41 @@ fn a_kind_missing_from_the_live_objects_is_not_compared() {
         plan_text(&result)
     );
 }
+
+#[test]
+fn other_objects_in_the_namespace_decide_the_verdict() {
+    let other = |kind: &str, name: &str, fields: &str| {
+        let group = if kind == "NetworkPolicy" { "networking.k8s.io/" } else { "" };
+        format!(
+            "---\napiVersion: {group}v1\nkind: {kind}\nmetadata: {{uid: x, name: {name}, namespace: default}}\n{fields}\n"
+        )
+    };
+    let team_egress = "spec: {podSelector: {matchLabels: {team: pay}}, policyTypes: [Egress], egress: [{}]}";
+    let quota = "{hard: {requests.memory: 12Gi}, used: {requests.memory: 11Gi}}";
+    for (old, objects, new, expected) in [
+        (
+            "commonLabels: {team: pay}",
+            other("NetworkPolicy", "deny", "spec: {podSelector: {}, policyTypes: [Egress]}")
+                + &other("NetworkPolicy", "team", team_egress),
+            "{}",
+            "- metadata.labels.team",
+        ),
+        ("{}", other("Service", "shop", "spec: {selector: {app: shop}}"), "commonLabels: {app: shop}", "Not assessed"),
+        (
+            "proxy: {enabled: true, autoscaling: {minReplicas: 2, maxReplicas: 8}}",
+            other("ResourceQuota", "team", &format!("spec: {{hard: {{requests.memory: 12Gi}}}}\nstatus: {quota}")),
+            "proxy: {enabled: true, autoscaling: {minReplicas: 6, maxReplicas: 8}}",
+            "ResourceQuota team has too little",
+        ),
+        (
+            "proxy: {enabled: true}",
+            other("LimitRange", "limits", "spec: {limits: [{type: Container, default: {memory: 1Gi}}]}"),
+            "proxy: {enabled: true, jvm: {heap: 1Gi}}",
+            "can be OOMKilled",
+        ),
+    ] {
+        let result = assess(&(render(old) + &objects), new);
+        let is_flagged = !result.not_assessed.is_empty() || worst_severity(&result) >= Some(Severity::Stop);
+        assert!(is_flagged && plan_text(&result).contains(expected), "{new}: {}", plan_text(&result));
+    }
+}

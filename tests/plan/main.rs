@@ -5,6 +5,7 @@
 
 mod access;
 mod agent;
+mod findings;
 mod live;
 mod manifests;
 mod output;

@@ -53,11 +53,15 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
     for (old, new) in [
         (traffic_values(10, ""), traffic_values(20, "")),
         (overloaded.clone(), traffic_values(500, "")),
-        ("{}".to_owned(), overloaded.clone()),
         (render_as_live("", ""), overloaded.clone()),
     ] {
         assert_eq!(plan_text(&assess(&old, &new)), "No changes.\n", "{new}");
     }
+    // Stating the traffic changes no object. It only shows that the volumes were too small all along.
+    let stated = assess("{}", &overloaded);
+    assert!(
+        plan_text(&stated).starts_with("New lint warning RMQ608") && worst_severity(&stated) < Some(Severity::Stop)
+    );
     // From 19Gi to 20Gi, the derived deletion batch grows from one file to two. From 50Gi, the volume shrinks.
     // Kubernetes rejects both changes, so neither may be reported as a loss of messages.
     for (old_size, new_size) in [("19Gi", "20Gi"), ("50Gi", "20Gi")] {

@@ -171,3 +171,17 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
         );
     }
 }
+
+#[test]
+fn removing_the_only_route_of_the_proxies_is_an_outage() {
+    let result = assess("proxy: {enabled: true, gateway: {host: mq.example.com, name: a}}", "proxy: {enabled: true}");
+    assert_eq!(worst_severity(&result), Some(Severity::Stop), "{}", plan_text(&result));
+}
+
+#[test]
+fn an_organizations_own_labels_and_annotations_are_assessed() {
+    let new =
+        "{commonLabels: {acme.com/product: a, backstage.io/kubernetes-id: b}, commonAnnotations: {acme.com/c: d}}";
+    assert!(assess("{}", new).not_assessed.is_empty());
+    assert!(!assess("{}", "commonLabels: {vendor.io/mode: a}").not_assessed.is_empty());
+}

@@ -17,7 +17,6 @@ use crate::flips::mutations;
 
 /// Test values. Each changes a cluster's fault tolerance or triggers a manifest-only lint rule.
 const VALUES_CASES: &[&str] = &[
-    "broker: {config: {transientStorePoolEnable: true}}",
     "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
     "broker: {configUnchecked: {flushDiskType: SYNC_FLUSH, noSuchKey: 1}, antiAffinity: none}",
     "broker: {config: {haHousekeepingInterval: 60000}}",
@@ -41,7 +40,10 @@ const PATCHES: &[(&str, &str)] = &[
     ("broker", "{replicas: 2}"),
     ("broker", "{template: {spec: {terminationGracePeriodSeconds: 1}}}"),
     ("broker", "{template: {spec: {containers: [{name: broker, image: 'apache/rocketmq:5.3.3'}]}}}"),
-    ("broker", "{template: {spec: {containers: [{name: broker, resources: {limits: {memory: 256Mi}}}]}}}"),
+    (
+        "broker",
+        "{template: {spec: {containers: [{name: broker, resources: {requests: {memory: 256Mi}, limits: {memory: 256Mi}}}]}}}",
+    ),
     ("namesrv", "{template: {spec: {affinity: null}}}"),
     ("namesrv", "{replicas: 1}"),
     ("namesrv", "{replicas: 3}"),
@@ -212,16 +214,10 @@ fn manifest_findings_are_mapped_to_warnings_at_the_causing_value() {
     let patch = "patches:\n- target: {component: console}\n  merge: {metadata: {labels: {team: mq}}}\n- target: {kind: StatefulSet, component: namesrv}\n  merge: {spec: {replicas: 1}}";
     for (values, code, line, path) in [
         (
-            "mode: standalone\nversion: 5.3.3\nbroker:\n  config:\n    aclEnable: true",
+            "mode: standalone\nversion: 5.3.3\nbroker:\n  groups: 3\n  config:\n    aclEnable: true",
             703,
-            5,
+            6,
             "broker.config.aclEnable",
-        ),
-        (
-            "broker:\n  groups: 3\n  config:\n    transientStorePoolEnable: true",
-            306,
-            4,
-            "broker.config.transientStorePoolEnable",
         ),
         ("image:\n  pullPolicy: Always\n  tag: latest", 331, 3, "image"),
         (patch, 201, 4, "patches[1]"),

@@ -5,8 +5,8 @@ use rmq::Health;
 use serde_json::{Value, json};
 
 use crate::{
-    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, mutated, remove,
-    report, seconds_ago, set_stat,
+    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, mutated, push,
+    remove, report, seconds_ago, set_stat,
 };
 
 // The numbers of the checks, as in their `RMQ` codes.
@@ -234,4 +234,35 @@ fn a_hung_disk_blocks_producers() {
         let snapshot = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, "pageCacheLockTimeMills", millis));
         assert_check(&snapshot, SEND_QUEUE_WAITING, Failed, verdict);
     }
+}
+
+#[test]
+fn a_read_only_replica_is_reported_before_it_becomes_the_master() {
+    let snapshot = mutated(&healthy(), |snapshot| {
+        snapshot["brokers"][REPLICA]["config"]["brokerPermission"] = "4".into();
+    });
+    assert_check(&snapshot, 801, Failed, "sends stop if it becomes the master");
+}
+
+#[test]
+fn a_disk_that_fills_within_the_retention_is_reported() {
+    for (hours, state) in [(5, Failed), (70, Passed)] {
+        let mut snapshot = healthy();
+        let oldest = seconds_ago(&snapshot, hours * 3600).to_string();
+        set_stat(&mut snapshot, MASTER, "earliestMessageTimeStamp", &oldest);
+        set_stat(&mut snapshot, MASTER, "commitLogDiskRatio", "0.7");
+        set_stat(&mut snapshot, MASTER, "commitLogMaxOffset", "1000000000");
+        assert_check(&snapshot, 806, state, "");
+    }
+}
+
+#[test]
+fn only_the_name_server_that_contradicts_the_brokers_is_blamed() {
+    let mut snapshot = healthy();
+    let mut stale = snapshot["nameServers"][0].clone();
+    stale["address"] = "127.0.0.2:29876".into();
+    stale["groups"][0]["brokers"] = json!({"0": REPLICA_ADDRESS, "2": MASTER_ADDRESS});
+    push(&mut snapshot["nameServers"], stale);
+    assert_check(&snapshot, 805, Failed, "`127.0.0.2:29876` lists the replica");
+    assert!(!report(&snapshot).contains("name server `127.0.0.1:29876`"));
 }

@@ -151,3 +151,11 @@ fn names_cannot_control_the_terminal_or_the_shell() {
     assert!(report.contains("-g 'a?[2J?'\\''$(reboot)'\\''?' -s`"), "{report}");
     assert!(report.len() < 5000, "{}", report.len());
 }
+
+#[test]
+fn two_consumers_that_own_the_same_queue_are_reported() {
+    let mut snapshot = healthy();
+    let clients = &mut snapshot["consumerGroups"][0]["clients"];
+    clients[1]["queues"] = clients[0]["queues"].clone();
+    assert_check(&snapshot, 809, Failed, "read the same queue");
+}

@@ -121,6 +121,7 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "nodes": if uses_real_nodes { nodes::fetch_node_tools()? } else { Value::Null },
         "types": crds::download_all()?,
         "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
+        "buildah": if is_needed("buildah") { Some(nodes::fetch_buildah()?) } else { None },
         "traefik": if is_needed("traefik") { Some(nodes::fetch_traefik()?) } else { None },
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "argoCd": if is_needed("argo-cd") { Some(gitops::build_argo_cd()?) } else { None },

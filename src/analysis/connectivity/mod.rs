@@ -23,7 +23,7 @@ mod values;
 pub(crate) use closed_ports::ClosedPort;
 pub(crate) use connections::BlockedConnection;
 pub(crate) use peers::IsolatedPod;
-pub(crate) use policy::{AccessChange, DNS_PORT, compare_access, is_network_policy};
+pub(crate) use policy::{AccessChange, DNS_PORT, compare_access, is_network_policy, open_workloads};
 
 use crate::analysis::discovery::Inventory;
 use crate::clients::connectivity::{

@@ -76,7 +76,7 @@ impl SkippedFile {
             ),
             Self::Compose => (
                 msg!("`{}` is a Docker Compose file: `rmq` checks Kubernetes manifests", file_name),
-                "lint the Kubernetes manifests that deploy RocketMQ".into(),
+                "`rmq lint broker.conf` checks a config file, and `rmq init` starts a move to Kubernetes".into(),
             ),
             Self::Kustomization => (
                 msg!("`{}` is a kustomization, not a manifest", file_name),

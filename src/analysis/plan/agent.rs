@@ -14,7 +14,7 @@ use super::verdict::{Verdict, harmful, unknown};
 use crate::analysis::discovery::agent;
 use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
-    SEPARATE_JAR_ANNOTATION,
+    IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
 };
 use crate::diagnostic::msg;
 use crate::k8s::digest;
@@ -60,6 +60,10 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     if !pair.is_rendered_by_rmq() {
         return None;
     }
+    if let Some(verdict) = assess_jar_source(pair, path, change) {
+        return Some(verdict);
+    }
+
     let uses_agent = |resource: &ObjectVersion<'_>| resource.value.pod_spec().to_string().contains(AGENT_DIR);
     let is_agent_toggled = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
@@ -83,6 +87,52 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         }
         _ => None,
     }
+}
+
+/// Returns true if the Pods load the jars from their image (`agent.inImage`).
+pub(super) fn has_jars_in_image(pod_spec: &Value) -> bool {
+    pod_spec.items("initContainers").iter().any(|container| container.at("name") == IMAGE_CHECK_CONTAINER)
+}
+
+/// Assesses a move of the jars between ConfigMaps and the image, or a new version of them in the image.
+pub(super) fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    let was_in_image = has_jars_in_image(pair.old.value.pod_spec());
+    let is_in_image = has_jars_in_image(pair.new.value.pod_spec());
+    let is_moved = was_in_image != is_in_image;
+    match path {
+        ["initContainers", IMAGE_CHECK_CONTAINER] if change.is_removal() => Some(Verdict::Covered),
+        ["initContainers", IMAGE_CHECK_CONTAINER]
+        | ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_VERSION", "value"] => {
+            Some(assess_image_check(pair))
+        }
+        ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_ACL_JAR", "value"] => Some(Verdict::Covered),
+        ["volumes", name]
+            if is_moved && [AGENT_VOLUME, ACL_PROVIDER_VOLUME].iter().any(|own| name.starts_with(own)) =>
+        {
+            match change.new.text("configMap.name") {
+                Some(config_map) => assess_volume(pair, config_map),
+                None => is_in_image.then_some(Verdict::Covered),
+            }
+        }
+        [_, _, "volumeMounts", directory] if is_moved && *directory == AGENT_DIR => {
+            (is_in_image || change.is_addition()).then_some(Verdict::Covered)
+        }
+        _ => None,
+    }
+}
+
+/// The image must change whenever the Pods need other jars from it.
+fn assess_image_check(pair: &ObjectPair<'_>) -> Verdict {
+    let old_image = pair.old.value.pod_spec().items("containers").first().map(|container| container.at("image"));
+    let new_image = pair.new.value.pod_spec().items("containers").first().map(|container| container.at("image"));
+    if old_image != new_image {
+        return Verdict::Harmless("each new Pod checks the agent's version in its image before RocketMQ starts");
+    }
+    if !has_jars_in_image(pair.old.value.pod_spec()) {
+        return unknown(msg!("new Pods start only if the image was built with `rmq images --build-context`"));
+    }
+    let message = msg!("New Pods cannot start with the old image: build a new one with `rmq images --build-context`");
+    harmful(Severity::Stop, message)
 }
 
 /// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::Severity;
+use super::{Effect, Severity};
 use crate::analysis::lint::{self, rules};
 use crate::diagnostic::source::{Location, SourceId};
-use crate::diagnostic::{self, Code, Diagnostic, Message};
+use crate::diagnostic::{self, Code, Diagnostic, Message, msg};
 
 /// A lint warning or error.
 #[derive(Clone)]
@@ -20,6 +20,16 @@ pub(super) struct Finding {
 }
 
 impl Finding {
+    /// Returns the effect of a change that introduces this finding.
+    pub(super) fn to_effect(&self, is_auxiliary: bool) -> Effect {
+        let message = if self.is_error {
+            msg!("New lint error {}: {}", self.code, *self.message)
+        } else {
+            msg!("New lint warning {}: {}", self.code, *self.message)
+        };
+        Effect::new(self.severity(is_auxiliary), message).help(msg!("Run `rmq explain {}` for the fix", self.code))
+    }
+
     /// Returns the plan severity of this finding, assuming that the change introduces it. A warning is a future risk.
     /// An error counts as an outage, unless its rule has a more specific severity. `is_auxiliary` is true if the
     /// finding is about an object that carries no client messages, such as the dashboard. `Severity::Behind` is the low
@@ -35,6 +45,9 @@ impl Finding {
                 if !is_auxiliary =>
             {
                 Severity::Loss
+            }
+            rules::client_list_ineffective::CODE if rules::client_list_ineffective::blocks_clients(&self.message) => {
+                Severity::Stop
             }
             _ if !self.is_error => Severity::Behind,
             rules::removed_api::CODE

@@ -40,6 +40,7 @@ mod topics;
 #[cfg(feature = "cli")]
 mod tracking;
 mod transition;
+mod values_findings;
 mod verdict;
 mod workload;
 
@@ -211,6 +212,7 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     if collector.has_differences() {
         outcome::assess(&comparison, &transition, &mut collector);
     }
+    values_findings::assess(&comparison, &mut collector);
     rollout::assess(&comparison, &transition.rollouts, &mut collector);
     collector.into_assessment()
 }

@@ -46,7 +46,7 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
     if let Some(is_required) = comparison.changed_acl_requirement() {
         let effect = if is_required {
             Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
-                .with_guide("renew.md")
+                .help(msg!("Enable ACL in the steps of docs/security.md"))
         } else {
             Effect::new(
                 Severity::Stop,
@@ -105,14 +105,11 @@ fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>,
             continue;
         }
         let is_auxiliary = object.is_some_and(|object| ObjectVersion::new(comparison.new, object).is_auxiliary());
-        let message = if finding.is_error {
-            msg!("New lint error {}: {}", finding.code, *finding.message)
-        } else {
-            msg!("New lint warning {}: {}", finding.code, *finding.message)
-        };
-        let effect = Effect::new(finding.severity(is_auxiliary), message)
-            .help(msg!("Run `rmq explain {}` for the fix", finding.code));
-        collector.add(Rank::Regression, &object.map(Object::label).unwrap_or_default(), effect);
+        collector.add(
+            Rank::Regression,
+            &object.map(Object::label).unwrap_or_default(),
+            finding.to_effect(is_auxiliary),
+        );
     }
 }
 
@@ -208,11 +205,19 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     } else {
         return;
     };
-    record_on_all_brokers(
-        comparison,
-        Rank::Regression,
-        &Effect::new(if is_loss { Severity::Loss } else { Severity::Restart }, message)
-            .help(msg!("Run `rmq survives` for details")),
-        collector,
-    );
+    let severity = if is_loss { Severity::Loss } else { Severity::Restart };
+    let effect = Effect::new(severity, message).help(msg!("Run `rmq survives` for details"));
+    let is_about_proxies = !is_worse_for_messages
+        && new
+            .cut_off
+            .iter()
+            .any(|reason| is_newly_cut_off(reason) && matches!(reason, CutOff::NoProxy | CutOff::AtProxies));
+    let role = if is_about_proxies && comparison.new.workloads_with_role(Role::Proxy).next().is_some() {
+        Role::Proxy
+    } else {
+        Role::Broker
+    };
+    for (workload, _) in comparison.new.workloads_with_role(role) {
+        collector.add(Rank::Regression, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
+    }
 }

@@ -54,6 +54,9 @@ fn names_provider(workload: &ObjectVersion<'_>) -> bool {
 
 /// Returns true if the provider's jar is in the `lib` directory of the workload's RocketMQ.
 fn mounts_provider(workload: &ObjectVersion<'_>) -> bool {
+    if agent::has_jars_in_image(workload.value.pod_spec()) {
+        return true;
+    }
     workload.value.pod_spec().items("containers").iter().any(|container| {
         let home = container.items("env").iter().find(|variable| variable.at("name") == "ROCKETMQ_HOME");
         let path = format!("{}/lib/{ACL_PROVIDER_JAR}", home.and_then(|home| home.text("value")).unwrap_or_default());

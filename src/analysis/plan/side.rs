@@ -36,6 +36,8 @@ pub struct Side<'a> {
     pub(super) analysis: Analysis,
     /// The `traffic` of each cluster that was rendered from values.
     pub(super) traffic: Vec<Traffic>,
+    /// The findings about the values; `None` if the manifests were not rendered from values.
+    pub(super) values_findings: Option<Diagnostics>,
     files: Vec<SourceId>,
     /// The indexes of the objects, sorted by [`sort_key`].
     index: Vec<usize>,
@@ -100,9 +102,9 @@ impl<'a> Side<'a> {
         Ok([old, new])
     }
 
-    /// Adds the `traffic` of the values from which these manifests were rendered.
-    pub(crate) fn with_traffic(self, traffic: Vec<Traffic>) -> Self {
-        Self { traffic, ..self }
+    /// Adds what only the values say, from which these manifests were rendered.
+    pub(crate) fn with_values(self, traffic: Vec<Traffic>, values_findings: Option<Diagnostics>) -> Self {
+        Self { traffic, values_findings, ..self }
     }
 
     /// Returns a copy of these live objects that contains only those that an apply of `desired` would update or prune.
@@ -132,6 +134,7 @@ impl<'a> Side<'a> {
             kinds: BTreeSet::new(),
             analysis,
             traffic: Vec::new(),
+            values_findings: None,
             files: files.to_vec(),
             index: Vec::new(),
             instances: BTreeSet::new(),
@@ -165,6 +168,7 @@ impl<'a> Side<'a> {
         self.kinds.insert(identity.kind.clone());
         self.status.record_object(&identity, tree, &value);
         if !is_compared(&identity, &value, desired) {
+            self.status.record_other_selectors(&identity, &value);
             self.status.other_policies.extend(is_network_policy(&identity).then(|| tree.clone()));
             return None;
         }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::json::{Lookup, parse_labels, to_u32};
+use super::json::{Lookup, parse_labels, to_u32, visit_fields};
 use super::side::label;
 use crate::analysis::discovery::live::{self, NodeStatus};
 use crate::analysis::discovery::{Labels, Workload};
@@ -59,6 +59,8 @@ pub(super) struct Status {
     claims: BTreeMap<String, BTreeSet<Option<String>>>,
     /// The live network policies that an apply leaves in place, because they belong to something else.
     pub(super) other_policies: Vec<Node>,
+    /// The Pod labels by which unrelated live objects select, as key and value. `None` stands for any value.
+    pub(super) other_selectors: BTreeSet<(String, Option<String>)>,
     /// The ServiceAccounts and PriorityClasses, as `KIND NAME`.
     pub(super) referable: BTreeSet<String>,
     /// For each zone, whether one of its nodes accepts new Pods.
@@ -96,6 +98,20 @@ impl Status {
             }
             _ => {}
         }
+    }
+
+    /// Records the selectors of an object that an apply leaves in place. A workload selects only Pods that it owns.
+    pub(super) fn record_other_selectors(&mut self, identity: &Identity, object: &Value) {
+        if !matches!(identity.kind.as_str(), "Service" | "NetworkPolicy" | "PodDisruptionBudget") {
+            return;
+        }
+        visit_fields(object.at("spec"), &mut |key, field| match key {
+            "matchLabels" | "selector" => {
+                self.other_selectors.extend(parse_labels(field).into_iter().map(|(key, value)| (key, Some(value))));
+            }
+            "key" => self.other_selectors.extend(field.as_str().map(|key| (key.to_owned(), None))),
+            _ => {}
+        });
     }
 
     fn record_node(&mut self, status: NodeStatus, node: &Value) {

@@ -15,6 +15,7 @@ use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful};
 use super::{Effect, Severity};
 use crate::analysis::discovery::agent;
+use crate::cluster::naming::IMAGE_CHECK_CONTAINER;
 use crate::cluster::scripts;
 use crate::diagnostic::{Message, msg};
 use crate::k8s::digest;
@@ -56,7 +57,7 @@ fn runs_agent(container: &Value) -> bool {
 }
 
 /// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or one of its scripts.
-/// The only init container that such a Job may have is `credentials`.
+/// Such a Job may have only the init containers that `rmq` renders.
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
@@ -65,7 +66,10 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
     let runs_script =
         container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_known_script);
     (runs_agent(container) || runs_script)
-        && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
+        && pod
+            .items("initContainers")
+            .iter()
+            .all(|container| matches!(container.text("name"), Some("credentials" | IMAGE_CHECK_CONTAINER)))
 }
 
 /// Records a verdict on each topic and consumer group that is added to, changed in or removed from the topics Job.

@@ -1,12 +1,17 @@
-//! `rmq images`: lists the container images of a cluster, or prints a script that mirrors them.
+//! `rmq images`: lists the container images of a cluster, prints a script that mirrors them, or writes the build
+//! context of an image with the jars.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code};
+use std::path::{Path, PathBuf};
+
+use crate::cluster::Cluster;
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::images::{self, CopyTool};
 use crate::pipeline;
+use crate::render::{BuildContext, shell_quote};
 use clap::{ArgMatches, Command};
 
 use super::init::answer;
-use super::{Subcommand, flags, inputs, string_arg};
+use super::{Subcommand, flags, inputs, paths, string_arg};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -18,7 +23,8 @@ Examples:
   {program} images -f values.yaml
   {program} images -f values.yaml --script skopeo                copy to image.registry from the values
   {program} images --script nerdctl --to registry.example:5000   copy to another registry
-  {program} images --script ctr --to registry.example:5000 | sh",
+  {program} images --script ctr --to registry.example:5000 | sh
+  {program} images -f values.yaml --build-context image          for agent.inImage",
     define,
     run,
     ..Subcommand::EMPTY
@@ -27,9 +33,11 @@ Examples:
 fn define(command: Command) -> Command {
     let script_help = "Print commands that copy the images with this tool";
     let to_help = "Registry to copy to; default: image.registry in the values";
+    let context_help = "Write a Docker build context that adds the jars of rmq to the RocketMQ image";
     inputs::define(command).args([
         flags::choice("script", "TOOL", CopyTool::NAMES, script_help),
         flags::option("to", "REGISTRY", to_help).requires("script"),
+        paths::mark_output_directory(flags::option("build-context", "DIR", context_help)).conflicts_with("script"),
     ])
 }
 
@@ -41,6 +49,10 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         &session.inputs,
         &inputs::requested_release(matches, session),
     );
+    if let Some(directory) = matches.get_one::<PathBuf>("build-context") {
+        return write_build_context(directory, &session.report_to_result(cluster)?, session);
+    }
+
     let used_images = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = string_arg(matches, "script").and_then(CopyTool::parse) else {
         io::write_stdout(&images::table(&used_images, language::translator().text))?;
@@ -55,6 +67,18 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         return Err(no_registry_error());
     }
     io::write_stdout(&script)
+}
+
+fn write_build_context(directory: &Path, cluster: &Cluster, session: &Session) -> Result<(), Diagnostics> {
+    let context = BuildContext::new(cluster);
+    io::write_build_context(directory, &context)?;
+
+    let path = shell_quote(&directory.display().to_string());
+    let build = format!("docker build --push -t {} {path}", context.image);
+    session.print_hint_message(&msg!("Build the image: {}", build));
+    session
+        .print_hint_message(&msg!("Then set `image.repository`, `image.tag` and `agent.inImage: true` in the values"));
+    Ok(())
 }
 
 fn no_registry_error() -> Diagnostics {

@@ -128,7 +128,7 @@ fn export_chart(matches: &ArgMatches, session: &Session, directory: &Path) -> Re
     let release = inputs::requested_release(matches, session);
     let manifests = pipeline::helm_release(&session.sources, &session.inputs, &release);
     let chart = session.report_to_result(chart::export(manifests, string_arg(matches, "chart-version")))?;
-    io::write_chart(directory, &chart.files)?;
+    session.emit(io::write_chart(directory, &chart.files)?);
     let path = directory.display().to_string();
     session.print_hint_message_if_terminal(&msg!("Wrote chart {} {} to {}", chart.name, chart.version, path));
     let apply = helm_upgrade_command(&chart.manifests.cluster().release, &path);

@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 
-use crate::diagnostic::{Diagnostics, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::chart::{self, DIRECTORIES, GENERATED_MARKER, INDEX_FILE};
 use crate::output::files::ManifestFile;
 
@@ -18,14 +18,16 @@ const HEADER_BYTES: u64 = 100;
 /// Writes the files, and deletes the manifests that only the earlier export had.
 ///
 /// A file that `rmq` did not write is neither replaced nor deleted. If one is in the way, nothing is written.
-pub(crate) fn write_chart(directory: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
+/// Returns a warning if the earlier export was that of another cluster.
+pub(crate) fn write_chart(directory: &Path, files: &[ManifestFile]) -> Result<Diagnostics, Diagnostics> {
     for name in DIRECTORIES {
         ensure_directory_or_absent(&directory.join(name))?;
     }
     for file in files {
         ensure_replaceable(&directory.join(&file.name), is_generated, "was not written by `rmq`")?;
     }
-    let earlier_manifests = chart::listed_manifests(&read_file(&directory.join(INDEX_FILE)).unwrap_or_default());
+    let earlier_index = read_file(&directory.join(INDEX_FILE)).unwrap_or_default();
+    let earlier_manifests = chart::listed_manifests(&earlier_index);
     for name in DIRECTORIES {
         let path = directory.join(name);
         fs::create_dir_all(&path).map_err(|error| file_write_error(&path, &error))?;
@@ -42,7 +44,21 @@ pub(crate) fn write_chart(directory: &Path, files: &[ManifestFile]) -> Result<()
             })?;
         }
     }
-    Ok(())
+    Ok(check_same_cluster(directory, &earlier_index, files))
+}
+
+/// With another name or namespace, the release's next upgrade would replace every object.
+fn check_same_cluster(directory: &Path, earlier_index: &str, files: &[ManifestFile]) -> Diagnostics {
+    let index = files.iter().find(|file| file.name == INDEX_FILE).map_or("", |file| &file.text);
+    match (chart::exported_cluster(earlier_index), chart::exported_cluster(index)) {
+        (Some(earlier), Some(current)) if earlier != current => {
+            let message =
+                msg!("the chart of `{}` replaces that of `{}` in `{}`", current, earlier, directory.display());
+            let help = "an upgrade of that release would replace every object; to undo this, export again with its name and `-n`";
+            Diagnostic::warning(code::CONTRADICTION, message).help(help).into()
+        }
+        _ => Diagnostics::new(),
+    }
 }
 
 /// A symbolic link would lead the writes out of the chart.

@@ -3,6 +3,7 @@
 //! The code must also run under WASI, so it uses no signals, and no terminal API except `is_terminal`.
 
 mod buffer;
+mod build_context;
 mod chart;
 mod directory;
 mod file;
@@ -24,6 +25,7 @@ use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
 use crate::sys::live;
 
+pub(crate) use build_context::write_build_context;
 pub(crate) use chart::write_chart;
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};

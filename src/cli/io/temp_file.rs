@@ -18,19 +18,19 @@ const MAX_RENAME_ATTEMPTS: usize = 100;
 pub(super) struct TempFile<'a> {
     path: PathBuf,
     /// The file content. It is kept so that `persist` can write the file again if another process deletes it.
-    text: &'a str,
+    content: &'a [u8],
 }
 
 impl<'a> TempFile<'a> {
-    /// Creates a hidden file with a random name in `directory`, and writes `text` to it.
-    pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
+    /// Creates a hidden file with a random name in `directory`, and writes `content` to it.
+    pub(super) fn write(directory: &Path, content: &'a (impl AsRef<[u8]> + ?Sized)) -> io::Result<Self> {
         // Use a random name. If names were predictable, two processes could use the same name, and one could rename the
         // other's file.
         let number = RandomState::new().hash_one(0);
         let path = directory.join(format!(".{number:016x}{}", atomic_write::TEMP_SUFFIX));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
-        let temp_file = Self { path, text };
-        file.write_all(text.as_bytes()).map(|()| temp_file)
+        let temp_file = Self { path, content: content.as_ref() };
+        file.write_all(temp_file.content).map(|()| temp_file)
     }
 
     /// Moves the file to `target` with `rename`, which is `fs::rename` or an equivalent.
@@ -41,7 +41,7 @@ impl<'a> TempFile<'a> {
         for _ in 1..MAX_RENAME_ATTEMPTS {
             match rename(&self.path, target) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {
-                    self = Self::write(atomic_write::parent_dir(&self.path), self.text)?;
+                    self = Self::write(atomic_write::parent_dir(&self.path), self.content)?;
                 }
                 result => return result,
             }

@@ -23,7 +23,8 @@ pub(super) fn acl_sync(input: &ResolveInput<'_>) -> Option<AclSync> {
         }
     }
     let written = defaults::section_with_defaults(ACL_SYNC_WORKLOAD, input.yaml_node_at("aclSync"));
-    let workload = super::platform::with_inherited(input, "aclSync", &decode::<Workload>(&written).ok()?);
+    let mut workload = super::platform::with_inherited(input, "aclSync", &decode::<Workload>(&written).ok()?);
+    super::platform::restore_locations(input, "aclSync", &mut workload);
     let mut resources = resolve_resources(input, "aclSync.resources", &workload.resources);
     drop_limited_default_requests(input, &mut resources);
     Some(AclSync { mode, monitors, workload, resources: resources.into() })

@@ -180,7 +180,9 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster, &mut diagnostics);
     conflicts::check(&input, &cluster, &mut diagnostics);
     platform::check(&input, &cluster, &mut diagnostics);
+    platform::check_sync_waves(&input, &cluster, &mut diagnostics);
     selectors::check_empty_labels(&input, &mut diagnostics);
+    selectors::check_empty_permissions(&input, &mut diagnostics);
     storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster, &mut diagnostics);
@@ -222,12 +224,13 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         clients: clients::allowed_clients(input),
         acl_sync: accounts::acl_sync(input),
         gateway: None,
+        jvm_option_locations: cluster.brokers.process.workload.resolved.jvm_option_locations.clone(),
         autoscaling: platform::autoscaling(input),
         service_annotations: platform::service_annotations(input),
         ip_family_policy: text_at("ipFamilyPolicy"),
         protects_claims: input.yaml_node_at("protectClaims").is_some_and(|node| node.value == true.into()),
         mesh_requests: platform::mesh_requests(input, cluster),
-        log_level: text_at("logs.level"),
+        log_level: text_at("logs.level").map(|level| level.to_ascii_uppercase()),
         logs_json: text_at("logs.format").is_some_and(|format| format == "json"),
         user_container_resources: user_container_resources(input, cluster),
     }
@@ -335,9 +338,14 @@ fn resolve_process(
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
     let mut workload = values::Workload { zones, ..platform::with_inherited(input, role.section(), workload) };
     workload.resolved.gateway = platform::gateway(input, role);
-    // Decoding the values drops source locations, which findings about these constraints need.
+    platform::restore_locations(input, role.section(), &mut workload);
+    // Findings about a constraint point to its key.
     for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
         constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));
+    }
+    for index in 0..jvm.as_ref().map_or(0, |jvm| jvm.options.len()) {
+        let location = input.loaded.location(&format!("{}.jvm.options[{index}]", role.section()));
+        workload.resolved.jvm_option_locations.push(location);
     }
     Process { role, image, origin, memory: Memory { resources, jvm }, workload }
 }

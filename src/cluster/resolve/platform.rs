@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{Cluster, Fact, Role};
-use crate::diagnostic::{Diagnostics, Message, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::mesh;
 use crate::values::schema::merge::merge;
 use crate::values::{
-    AUTOSCALING_FIELDS, Autoscaling, COMMON, GATEWAY_FIELDS, Gateway, INHERITED_KEYS, Inherited, StringMap, Workload,
+    AUTOSCALING_FIELDS, Autoscaling, COMMON, GATEWAY_FIELDS, Gateway, INHERITED_KEYS, Inherited, Probes, StringMap,
+    Workload,
 };
 use crate::yaml::{Entry, Mapping, Node, Value, string_map};
 
@@ -34,6 +35,56 @@ pub(super) fn with_inherited(input: &ResolveInput<'_>, section: &str, own: &Work
     let Inherited { labels, pod_annotations, node_selector, tolerations, priority_class_name } =
         super::decode_section(&[COMMON], Some(&Node::generated(merged)));
     Workload { labels, pod_annotations, node_selector, tolerations, priority_class_name, ..own.clone() }
+}
+
+/// Gives the Kubernetes fragments of a component their source locations, which decoding the values drops.
+pub(super) fn restore_locations(input: &ResolveInput<'_>, section: &str, workload: &mut Workload) {
+    let mut fragments = vec![("affinity".to_owned(), &mut workload.affinity)];
+    if let Some(Probes { startup, liveness, readiness }) = &mut workload.probes {
+        fragments.push(("probes.startup".to_owned(), startup));
+        fragments.push(("probes.liveness".to_owned(), liveness));
+        fragments.push(("probes.readiness".to_owned(), readiness));
+    }
+    for (key, fragment) in fragments {
+        restore_location(fragment, input.yaml_node_at(&format!("{section}.{key}")));
+    }
+
+    for (key, list) in [
+        ("tolerations", &mut workload.tolerations),
+        ("topologySpread", &mut workload.topology_spread),
+        ("extraEnv", &mut workload.extra_env),
+        ("extraVolumes", &mut workload.extra_volumes),
+        ("extraVolumeMounts", &mut workload.extra_volume_mounts),
+        ("initContainers", &mut workload.init_containers),
+        ("sidecars", &mut workload.sidecars),
+    ] {
+        let own = input.yaml_node_at(&format!("{section}.{key}")).and_then(Node::as_sequence);
+        let written = own.or_else(|| input.yaml_node_at(key)?.as_sequence()).unwrap_or_default();
+        for (index, item) in list.iter_mut().enumerate() {
+            restore_location(item, written.get(index));
+        }
+    }
+}
+
+fn restore_location(decoded: &mut Node, written: Option<&Node>) {
+    match written {
+        Some(written) if written.is_same(decoded) => decoded.clone_from(written),
+        _ => decoded.location = written.and_then(|node| node.location),
+    }
+}
+
+/// Reports an annotation that gives several of Argo CD's sync waves the same number.
+pub(super) fn check_sync_waves(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let of_brokers = (cluster.groups.len() > 1).then_some("broker.annotations");
+    for field in ["commonAnnotations"].into_iter().chain(of_brokers) {
+        let wave = input.yaml_node_at(field).and_then(|annotations| annotations.get("argocd.argoproj.io/sync-wave"));
+        if let Some(wave) = wave.filter(|wave| wave.value != Value::Null) {
+            let message = "this annotation replaces the sync waves, so Argo CD restarts all broker groups at once";
+            let warning = Diagnostic::warning(code::CONTRADICTION, message).at(wave.location).path(field);
+            diagnostics
+                .push(warning.help("remove it; to order RocketMQ among other applications, annotate its Application"));
+        }
+    }
 }
 
 pub(super) fn gateway(input: &ResolveInput<'_>, role: Role) -> Option<Fact<Gateway>> {

@@ -167,6 +167,21 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
         );
     }
     check_store_paths(input, cluster, diagnostics);
+    check_agent_directory(input, cluster, diagnostics);
+}
+
+/// Reports a mount that hides the agent's files in the image. The mount of their ConfigMap can move, but they cannot.
+fn check_agent_directory(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    for process in cluster.processes() {
+        let mounts = process.workload.extra_volume_mounts.iter();
+        let mut paths = mounts.filter_map(|mount| mount.get("mountPath")?.as_str());
+        let is_hidden = cluster.agent_dir(process.role) != naming::AGENT_DIR
+            || paths.any(|path| naming::AGENT_DIR.starts_with(&format!("{}/", path.trim_end_matches('/'))));
+        if is_hidden && cluster.has_jars_in_image() && cluster.mounts_agent(process.role) {
+            let message = msg!("a volume of `{}` hides `{}` in the image", process.role.section(), naming::AGENT_DIR);
+            diagnostics.push(input.invalid_value("agent.inImage", message).help("mount that volume at another path"));
+        }
+    }
 }
 
 /// Returns true if `namesrv.join` is set, so that brokers also register with another cluster's name servers.
@@ -213,7 +228,12 @@ fn check_names(
             let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), conflict);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
             let error = error.note("Kubernetes requires this value to be unique within a Pod");
-            diagnostics.push(error.help("use a different value, or remove the item"));
+            let help = if ["logs", "/home/rocketmq/logs"].contains(&name) && reserved.contains(&name) {
+                "remove the item: to read the log files, a sidecar can mount the existing volume `logs`"
+            } else {
+                "use a different value, or remove the item"
+            };
+            diagnostics.push(error.help(help));
         }
     }
 }

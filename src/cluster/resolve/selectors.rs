@@ -1,4 +1,4 @@
-//! Reports labels without a value. The values treat them as unset, which widens their selector.
+//! Reports labels and permissions without a value. The values treat them as unset, which widens their effect.
 
 use super::ResolveInput;
 use crate::cluster::Role;
@@ -22,6 +22,21 @@ pub(super) fn check_empty_labels(input: &ResolveInput<'_>, diagnostics: &mut Dia
     for field in of_components.chain(["nodeSelector", "broker.persistence.selector"].map(str::to_owned)) {
         if let Some(selector) = input.yaml_node_at(&field) {
             report_labels(&field, selector, Node::is_omitted, diagnostics);
+        }
+    }
+}
+
+pub(super) fn check_empty_permissions(input: &ResolveInput<'_>, diagnostics: &mut Diagnostics) {
+    let users = input.yaml_node_at("acl.users").and_then(Node::as_sequence).unwrap_or_default();
+    for (user_index, user) in users.iter().enumerate() {
+        for (index, rule) in user.items("rules").iter().enumerate() {
+            let Some(entry) = rule.as_mapping().and_then(|fields| fields.get("allow")) else { continue };
+            if entry.value.value == Value::Null {
+                let field = format!("acl.users[{user_index}].rules[{index}].allow");
+                let message = msg!("`{}` has no value, so the rule allows both producing and consuming", &field);
+                let warning = Diagnostic::warning(code::CONTRADICTION, message).at(entry.key_location).path(field);
+                diagnostics.push(warning.help("set it to `pub`, `sub` or `pubSub`"));
+            }
         }
     }
 }

@@ -258,6 +258,8 @@ impl UnusedKeyChecker<'_> {
         }
         if !Role::ALL.iter().any(|role| self.cluster.mounts_agent(*role) || self.cluster.loads_acl_provider(*role)) {
             self.report(&["agent.embed"], "no Pod of this cluster mounts a jar");
+        } else if self.cluster.has_jars_in_image() {
+            self.report(&["agent.embed"], "the jars are in the image");
         }
         if !self.cluster.has_agent() {
             self.report(&["broker.coordinator"], "`agent.enabled` is false");

@@ -53,6 +53,11 @@ impl Container {
 }
 
 impl Pod {
+    /// Returns a container's memory limit in bytes.
+    pub(crate) fn memory_limit(&self, container: &str) -> Option<u64> {
+        Some(self.containers.iter().find(|other| other.name == container)?.amount(Bound::Limit, "memory")? / 1000)
+    }
+
     /// Reads a Pod spec.
     pub(crate) fn new(spec: &Value) -> Self {
         let mut containers = Vec::new();

@@ -53,6 +53,11 @@ pub fn knows(api_version: &str, kind: &str) -> bool {
     types::type_of_kind(api_version, kind).is_some()
 }
 
+/// Returns the type of a field of a Kubernetes type, such as `[]Container`.
+pub(crate) fn field_type(type_name: &str, field: &str) -> Option<&'static str> {
+    types::fields(type_name)?.iter().find(|(name, _)| *name == field).map(|(_, field_type)| *field_type)
+}
+
 fn check_object(object: &Node, path: &str) -> Diagnostics {
     let Some((api_version, kind)) = api_version_and_kind(object) else { return Diagnostics::new() };
     let Some(type_name) = types::type_of_kind(api_version, kind) else { return Diagnostics::new() };

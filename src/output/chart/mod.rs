@@ -102,6 +102,13 @@ pub(crate) fn listed_manifests(index: &str) -> Vec<String> {
     paths
 }
 
+/// Returns `NAMESPACE/NAME` of the cluster in an export's `index`.
+#[cfg(feature = "cli")]
+pub(crate) fn exported_cluster(index: &str) -> Option<String> {
+    let index = patch::parse_without_locations(index)?;
+    Some(format!("{}/{}", index.get("namespace")?.as_str()?, index.get("cluster")?.as_str()?))
+}
+
 fn warning_lines(diagnostics: &Diagnostics) -> Vec<String> {
     let warnings = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Warning);
     let mut lines: Vec<String> = warnings.map(helm_findings::line).collect();

@@ -19,21 +19,21 @@ use crate::yaml;
 
 pub(in crate::render) const TEMPLATE: &str = "agent.yaml.j2";
 
-const JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
+pub(super) static JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
 const JAR_SHA256: &str = env!("AGENT_JAR_SHA256");
-const RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
-const PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
+pub(super) static RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
+pub(super) static PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 
 /// The maximum heap of agent commands that read the metadata of all topics. The JVM commits only the memory it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
 
 /// The hash of the jar and its scripts.
-static CONTENT_HASH: LazyLock<String> =
+pub(super) static CONTENT_HASH: LazyLock<String> =
     LazyLock::new(|| digest::hex([JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()));
 
 /// Renders the ConfigMap with the Java agent's jar and scripts, if any Pod mounts it.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
+    if cluster.has_jars_in_image() || !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
     let meta = jar_metadata(cluster, config_map_name(cluster), JAR_SHA256);
@@ -66,20 +66,20 @@ fn config_map_name(cluster: &Cluster) -> String {
 
 /// Returns the agent's volume, if the Pods of a role need it.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    cluster.mounts_agent(role).then(|| {
+    (cluster.mounts_agent(role) && !cluster.has_jars_in_image()).then(|| {
         let source = mapping([("name", config_map_name(cluster).into())]);
         mapping([("name", cluster.agent_volume(role).into()), ("configMap", source)])
     })
 }
 
-pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
-    pod::read_only_mount(&cluster.agent_volume(role), &cluster.agent_dir(role))
+pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
+    (!cluster.has_jars_in_image()).then(|| pod::read_only_mount(&cluster.agent_volume(role), &cluster.agent_dir(role)))
 }
 
 /// Returns the agent's mount if the main container runs the agent. Some broker Pods run it only in an init container.
 pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let is_needed = if role == Role::Broker { cluster.loads_agent_in_brokers() } else { cluster.mounts_agent(role) };
-    is_needed.then(|| mount(cluster, role))
+    mount(cluster, role).filter(|_| is_needed)
 }
 
 /// Returns the `-javaagent` option for the server of a role, or `None` if that server does not load the agent.

@@ -61,7 +61,7 @@ pub(super) fn mounts(cluster: &Cluster, group: &BrokerGroup) -> Vec<yaml::Value>
         .chain(cluster.mounts_startup_config().then_some(startup_config))
         .chain([store::Store::of_brokers(cluster, group).mount(), writable_mount("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker))
-        .chain([agent::mount(cluster, Role::Broker)])
+        .chain(agent::mount(cluster, Role::Broker))
         .chain(tls::ca_mount(cluster))
         .collect()
 }

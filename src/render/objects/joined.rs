@@ -29,7 +29,10 @@ pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<
         args: vec!["join".to_owned()],
         env: agent::with_log_format(cluster, env.set_from_field("POD_NAME", "metadata.name")),
         resources: super::resources::init_resources(cluster, [64, 128]),
-        mounts: vec![pod::read_only_mount("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
+        mounts: [pod::read_only_mount("config", CONFIG_DIR)]
+            .into_iter()
+            .chain(agent::mount(cluster, Role::Broker))
+            .collect(),
     };
     Some(pod::helper_container(cluster, container))
 }

@@ -3,6 +3,7 @@
 mod acl_provider;
 mod acl_sync;
 mod agent;
+mod agent_image;
 mod brokers;
 mod console;
 mod controllers;
@@ -45,6 +46,7 @@ use crate::yaml;
 pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
 pub(in crate::render) use acl_sync::TEMPLATE as ACL_SYNC_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
+pub(crate) use agent_image::BuildContext;
 use metadata::{Metadata, pod_labels, string_map_subtree};
 pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};

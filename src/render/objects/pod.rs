@@ -74,8 +74,9 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
         annotations.insert(NO_AGENT_ANNOTATION.to_owned(), "true".to_owned());
     }
     let credentials = credentials::for_role(cluster, settings.process.role);
-    let init_containers =
-        credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));
+    let image_check = super::agent_image::init_container(cluster, settings.process.role);
+    let init_containers = image_check.into_iter().chain(credentials.init_container);
+    let init_containers = init_containers.chain(wait_for_dns::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(metrics::init_container(cluster, settings.process));
     let init_containers = init_containers.chain(yaml_values(&workload.init_containers));

@@ -12,4 +12,7 @@ section! {
     "embed" embed: bool = Kind::Switch(true),
         "Whether the output includes the ConfigMaps with the jars. If not, apply the output of `--only agent` first.",
         "输出中是否包含存放 jar 的 ConfigMap。不包含时，须先应用 `--only agent` 的输出。";
+    "inImage" in_image: bool = Kind::Switch(false),
+        "Whether the image contains the jars, so that no ConfigMap does. Build it with `rmq images --build-context`.",
+        "镜像中是否已包含 jar，从而无需用 ConfigMap 存放。请用 `rmq images --build-context` 构建该镜像。";
 }

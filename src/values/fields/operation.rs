@@ -87,7 +87,7 @@ section! {
         "日志卷的大小。日志最多占用一半，因为卷写满时 Kubernetes 会驱逐 Pod。";
     + Field::new(
         "level",
-        Kind::Choice { default: "INFO", words: &["DEBUG", "INFO", "WARN", "ERROR"] },
+        Kind::Choice { default: "INFO", words: &["DEBUG", "INFO", "WARN", "ERROR", "debug", "info", "warn", "error"] },
         "The lowest level that is logged. The agent's few lines are always logged.",
         "记录日志的最低级别。agent 的少量日志始终记录。",
     );

@@ -6,6 +6,7 @@ use super::{
     Agent, AllowedClient, Autoscaling, Gateway, NamesrvPersistence, ProxyIngress, Rebuild, SyncMode, Workload,
 };
 use crate::diagnostic::fact::Fact;
+use crate::diagnostic::source::Location;
 use crate::k8s::Quantity;
 use crate::values::StringMap;
 
@@ -33,7 +34,7 @@ pub(crate) struct AclSync {
     pub(crate) resources: LocatedResources,
 }
 
-/// `cluster::resolve` stores this in the brokers' `Workload`, except for `gateway`.
+/// `cluster::resolve` stores this in the brokers' `Workload`, except for `gateway` and `jvm_option_locations`.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Resolved {
@@ -59,6 +60,8 @@ pub struct Resolved {
     pub(crate) acl_sync: Option<AclSync>,
     /// The Gateway of the proxies or of RocketMQ Dashboard, in their own `Workload`.
     pub(crate) gateway: Option<Fact<Gateway>>,
+    /// The source location of each entry of `jvm.options`, in each component's own `Workload`.
+    pub(crate) jvm_option_locations: Vec<Option<Location>>,
     pub(crate) autoscaling: Autoscaling,
     /// The annotations of single load balancers, by Service name.
     pub(crate) service_annotations: BTreeMap<String, StringMap>,

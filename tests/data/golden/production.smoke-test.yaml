@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-d36c7b
+  name: rocketmq-smoke-test-bd1a32
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -178,6 +178,7 @@ spec:
         resources:
           requests:
             cpu: 100m
+            memory: 128Mi
           limits:
             memory: 512Mi
         securityContext:

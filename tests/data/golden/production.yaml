@@ -1811,241 +1811,6 @@ spec:
       app.kubernetes.io/instance: rocketmq
       app.kubernetes.io/name: rocketmq
 ---
-# Source: rmq/templates/console-service.yaml.j2
-apiVersion: v1
-kind: Service
-metadata:
-  name: rocketmq-console
-  namespace: default
-  labels:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-spec:
-  type: ClusterIP
-  selector:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/name: rocketmq
-  ports:
-  - name: http
-    port: 8082
-    targetPort: 8082
-    protocol: TCP
-    appProtocol: http
----
-# Source: rmq/templates/config.yaml.j2
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: rocketmq-console-rmq-config
-  namespace: default
-  labels:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-data:
-  logback.xml: |
-    <?xml version="1.0" encoding="UTF-8"?>
-    <configuration>
-      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
-        <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
-        </encoder>
-      </appender>
-      <logger name="RocketmqClient" level="WARN"/>
-      <logger name="RocketmqCommon" level="WARN"/>
-      <logger name="RocketmqRemoting" level="WARN"/>
-      <logger name="org.apache.rocketmq.client" level="WARN"/>
-      <root level="INFO">
-        <appender-ref ref="stdout"/>
-      </root>
-    </configuration>
-  role-permission.yml: |
-    rolePerms:
-      Normal: []
-  users.properties: |
-    # Only ACL users can log in.
----
-# Source: rmq/templates/console-deployment.yaml.j2
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: rocketmq-console
-  namespace: default
-  labels:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-spec:
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/component: console
-      app.kubernetes.io/instance: rocketmq
-      app.kubernetes.io/name: rocketmq
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/component: console
-        app.kubernetes.io/instance: rocketmq
-        app.kubernetes.io/name: rocketmq
-      annotations:
-        rmq.dev/config-checksum: "715d3e267074c03325beec24eaaceaa1"
-    spec:
-      serviceAccountName: rocketmq
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 3000
-        runAsGroup: 3000
-        fsGroup: 3000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - weight: 100
-            podAffinityTerm:
-              topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/component: console
-                  app.kubernetes.io/instance: rocketmq
-                  app.kubernetes.io/name: rocketmq
-      containers:
-      - name: console
-        image: apacherocketmq/rocketmq-dashboard:2.1.0
-        imagePullPolicy: IfNotPresent
-        env:
-        - name: TZ
-          value: UTC
-        - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx512m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dtls.enable=true -Dtls.client.authServer=true -Dtls.client.trustCertPath=/run/tls-ca/ca.crt -Dtls.test.mode.enable=false -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
-        - name: SERVER_PORT
-          value: "8082"
-        - name: NAMESRV_ADDR
-          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
-        - name: ROCKETMQ_CONFIG_NAMESRVADDR
-          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
-        - name: ROCKETMQ_CONFIG_NAMESRVADDRS_0
-          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
-        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE
-          value: "*"
-        - name: ROCKETMQ_CONFIG_ISVIPCHANNEL
-          value: "false"
-        - name: ROCKETMQ_CONFIG_DATAPATH
-          value: /tmp/rocketmq-console/data
-        - name: ROCKETMQ_CONFIG_LOGINREQUIRED
-          value: "true"
-        - name: ROCKETMQ_CONFIG_USETLS
-          value: "true"
-        - name: ROCKETMQ_CONFIG_AUTHMODE
-          value: acl
-        - name: ROCKETMQ_CONFIG_ACCESSKEY
-          valueFrom:
-            secretKeyRef:
-              name: rocketmq-admin
-              key: username
-        - name: ROCKETMQ_CONFIG_SECRETKEY
-          valueFrom:
-            secretKeyRef:
-              name: rocketmq-admin
-              key: password
-        - name: LOGGING_CONFIG
-          value: /etc/rmq-config/logback.xml
-        ports:
-        - name: http
-          containerPort: 8082
-          protocol: TCP
-        startupProbe:
-          tcpSocket:
-            port: 8082
-          periodSeconds: 5
-          timeoutSeconds: 5
-          failureThreshold: 60
-        livenessProbe:
-          tcpSocket:
-            port: 8082
-          periodSeconds: 30
-          timeoutSeconds: 10
-          failureThreshold: 5
-        readinessProbe:
-          tcpSocket:
-            port: 8082
-          periodSeconds: 10
-          timeoutSeconds: 5
-          failureThreshold: 3
-        resources:
-          requests:
-            cpu: 100m
-            memory: 1Gi
-          limits:
-            memory: 1Gi
-        securityContext:
-          allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
-          capabilities:
-            drop:
-            - ALL
-        volumeMounts:
-        - name: tmp
-          mountPath: /tmp
-        - name: data
-          mountPath: /tmp/rocketmq-console/data
-        - name: ca-for-tls-verify
-          mountPath: /run/tls-ca
-          readOnly: true
-        - name: rmq-config
-          mountPath: /etc/rmq-config
-          readOnly: true
-        - name: rmq-config
-          mountPath: /tmp/rocketmq-console/data/role-permission.yml
-          subPath: role-permission.yml
-          readOnly: true
-        - name: rmq-config
-          mountPath: /tmp/rocketmq-console/data/users.properties
-          subPath: users.properties
-          readOnly: true
-      volumes:
-      - name: tmp
-        emptyDir:
-          sizeLimit: 1Gi
-      - name: data
-        emptyDir:
-          sizeLimit: 1Gi
-      - name: ca-for-tls-verify
-        secret:
-          secretName: rocketmq-tls
-          items:
-          - key: ca.crt
-            path: ca.crt
-      - name: rmq-config
-        configMap:
-          name: rocketmq-console-rmq-config
-          items:
-          - key: logback.xml
-            path: logback.xml
-          - key: role-permission.yml
-            path: role-permission.yml
-          - key: users.properties
-            path: users.properties
----
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1
 kind: Service
@@ -2566,6 +2331,7 @@ spec:
         resources:
           requests:
             cpu: 100m
+            memory: 128Mi
           limits:
             memory: 1536Mi
         securityContext:
@@ -2770,6 +2536,7 @@ spec:
         resources:
           requests:
             cpu: 50m
+            memory: 64Mi
           limits:
             memory: 384Mi
         securityContext:
@@ -2990,6 +2757,7 @@ spec:
         resources:
           requests:
             cpu: 50m
+            memory: 64Mi
           limits:
             memory: 384Mi
         securityContext:
@@ -3264,29 +3032,6 @@ spec:
     ports:
     - port: 5557
       protocol: TCP
----
-# Source: rmq/templates/network-policy.yaml.j2
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: rocketmq-console
-  namespace: default
-  labels:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: console
-      app.kubernetes.io/instance: rocketmq
-      app.kubernetes.io/name: rocketmq
-  policyTypes:
-  - Ingress
 ---
 # Source: rmq/templates/network-policy.yaml.j2
 apiVersion: networking.k8s.io/v1

@@ -31,6 +31,10 @@ impl Daemon {
         Ok(Self { name: name.to_owned(), child, log: log.to_owned() })
     }
 
+    pub fn pid(&self) -> u32 {
+        self.child.id()
+    }
+
     /// Fails with the tail of the log if the process has exited.
     pub fn ensure_running(&mut self) -> Result<()> {
         match self.child.try_wait()? {

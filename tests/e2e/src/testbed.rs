@@ -112,6 +112,14 @@ impl Testbed {
         self.tools.node_mode()
     }
 
+    /// Gives every real node the images in an OCI archive.
+    pub fn import_image(&self, archive: &std::path::Path) -> Result<()> {
+        match (&self.node_backend, &self.tools.nodes) {
+            (NodeBackend::Real(nodes), Some(tools)) => nodes.import_image(tools, archive),
+            _ => anyhow::bail!("simulated nodes cannot import an image"),
+        }
+    }
+
     pub fn client(&self) -> &Client {
         &self.control_plane.client
     }

@@ -30,6 +30,8 @@ pub struct Tools {
     pub prometheus: Option<PathBuf>,
     /// The Traefik executable, if a scenario needs it.
     pub traefik: Option<PathBuf>,
+    /// The Buildah executable, if a scenario needs it.
+    pub buildah: Option<PathBuf>,
     /// Helm 3 and Helm 4, if a scenario needs them.
     pub helm: Option<HelmTools>,
     /// The directory of Argo CD, Redis and `crds`, if a scenario needs them.
@@ -66,6 +68,7 @@ pub enum Tool {
     Java8,
     Prometheus,
     Traefik,
+    Buildah,
     ArgoCd,
     Flux,
     /// Real nodes instead of simulated ones.
@@ -84,6 +87,7 @@ impl fmt::Display for Tool {
             Self::Java8 => out.write_str("java-8"),
             Self::Prometheus => out.write_str("prometheus"),
             Self::Traefik => out.write_str("traefik"),
+            Self::Buildah => out.write_str("buildah"),
             Self::ArgoCd => out.write_str("argo-cd"),
             Self::Flux => out.write_str("flux"),
             Self::RealNodes => out.write_str("real-nodes"),

@@ -1,6 +1,6 @@
 //! Compares whom two sets of NetworkPolicies admit to the ports of RocketMQ's servers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::sources::Sources;
 use super::{Pod, Policies};
@@ -78,6 +78,39 @@ pub(crate) fn compare_access(old: (&Inventory, &[Node]), new: (&Inventory, &[Nod
         });
     }
     worst
+}
+
+/// Returns the names of the workloads that admit more than named applications, or that may do so.
+///
+/// A proxy authenticates its clients, so it may admit what the `reference` admits. Ports for other servers must not
+/// admit more than that.
+pub(crate) fn open_workloads(reference: (&Inventory, &[Node]), actual: (&Inventory, &[Node])) -> BTreeSet<String> {
+    let reference = Protected::new(reference);
+    let actual = Protected::new(actual);
+    let by_pod: BTreeMap<_, _> =
+        reference.servers.iter().map(|server| ((&server.workload.identity.name, server.ordinal), server)).collect();
+
+    let mut open = BTreeSet::new();
+    for server in &actual.servers {
+        let name = &server.workload.identity.name;
+        let namespace = server.namespace().unwrap_or_default();
+        for &(listener, _) in server.ports().iter().filter(|(listener, _)| *listener != Listener::Metrics) {
+            let allowed = by_pod.get(&(name, server.ordinal)).and_then(|before| reference.sources(before, listener));
+            let is_closed = actual.sources(server, listener).is_some_and(|sources| {
+                let is_allowed = allowed.and_then(|allowed| allowed.covers(&sources, namespace)) == Some(true);
+                let is_narrow = sources.is_broad() == Some(false);
+                match (server.role, listener) {
+                    (Role::Proxy, _) => is_narrow || is_allowed,
+                    (Role::NameServer | Role::Broker, Listener::Main) => is_narrow,
+                    _ => is_narrow && is_allowed,
+                }
+            });
+            if !is_closed {
+                open.insert(name.clone());
+            }
+        }
+    }
+    open
 }
 
 fn compare_server<'a>(

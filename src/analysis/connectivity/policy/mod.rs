@@ -7,7 +7,7 @@ mod sources;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-pub(crate) use compare::{AccessChange, compare_access};
+pub(crate) use compare::{AccessChange, compare_access, open_workloads};
 pub(super) use evaluate::{Decision, Peer, Pod};
 
 use crate::analysis::discovery::{Labels, Selector, is_rendered_by_rmq};

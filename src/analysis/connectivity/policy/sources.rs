@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use super::evaluate::NAMESPACE_NAME_LABEL;
-use crate::analysis::discovery::Selector;
+use crate::analysis::discovery::{Labels, Selector};
 use crate::k8s::cidr::Cidr;
 
 /// The number of steps after which a comparison of Pod selectors is unknown. The exact problem is exponential.
@@ -60,8 +60,24 @@ impl<'a> Sources<'a> {
 
     /// Returns true if at least half of the addresses of one IP family are admitted.
     pub(super) fn has_most_addresses(&self, is_ipv4: bool) -> Option<bool> {
+        Some(self.is_everyone || self.count_addresses(is_ipv4)? >= 1 << if is_ipv4 { 31 } else { 127 })
+    }
+
+    /// Returns true if Pods in any new namespace are admitted, or as many addresses as a whole private network has.
+    pub(super) fn is_broad(&self) -> Option<bool> {
+        let new_namespace = Labels::from([(NAMESPACE_NAME_LABEL.to_owned(), "?".to_owned())]);
+        let mut selectors = self.pods.iter().filter_map(|(namespaces, _)| *namespaces);
+        Some(
+            self.is_everyone
+                || selectors.any(|selector| selector.matches(&new_namespace))
+                || self.count_addresses(true)? >= 1 << 24
+                || self.count_addresses(false)? >= 1 << 120,
+        )
+    }
+
+    fn count_addresses(&self, is_ipv4: bool) -> Option<u128> {
         let sizes = self.addresses(is_ipv4)?.into_iter().map(|range| (range.end() - range.start()).saturating_add(1));
-        Some(self.is_everyone || sizes.fold(0, u128::saturating_add) >= 1 << if is_ipv4 { 31 } else { 127 })
+        Some(sizes.fold(0, u128::saturating_add))
     }
 
     /// Removes the admitted Pods from `regions` piece by piece, and returns true if nothing remains.

@@ -97,6 +97,7 @@ pub(crate) mod shell_in_front;
 pub(crate) mod slave_without_master;
 pub(crate) mod spread_without_selector;
 pub(crate) mod standalone_copies;
+pub(crate) mod startup_fails;
 pub(crate) mod storage_ephemeral;
 pub(crate) mod store_not_writable;
 pub(crate) mod store_shared;
@@ -171,8 +172,8 @@ tables! {
         name_server_single join_unfit
         dledger_message_loss unknown_broker_key broker_value_type derived_broker_key ineffective_broker_key
         heap_above_limit page_cache_starved request_above_limit shared_node too_few_nodes broker_name_clash
-        duplicate_node implausible_amount zone_count spread_without_selector heap_above_request unmet_dependency
-        server_in_mesh
+        duplicate_node implausible_amount ignored_variable zone_count spread_without_selector heap_above_request unmet_dependency
+        server_in_mesh startup_fails
         raft_group_size peers_mismatch standalone_copies copies_missing version_unfit unproven_broker_key proxy_unfit
         accounts_unfit monitoring_without_metrics tls_unfit unclean_master agent_blocked agent_disabled
         forwarding_unavailable
@@ -187,7 +188,7 @@ tables! {
         removed_api selector_mismatch service_name_missing object_twice object_refused quota_rejects_pod
         name_server_address
         role_and_id slave_without_master clusters_mixed scaled_by_load roles_in_one_pod bare_pod config_not_read
-        config_folder_hidden ignored_word ignored_variable overridden_option config_line no_heap shell_in_front
+        config_folder_hidden ignored_word overridden_option config_line no_heap shell_in_front
         time_to_stop hook_fails ends_at_once floating_tag versions_apart topics_by_mistake broker_name_changes
         proxy_without_cluster rollout_stuck broker_in_deployment probe_kills_recovery
         sync_waits_for_nobody modes_exclude raft_id member_address

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::analysis::discovery::Workload;
+use crate::analysis::lint::minimum_usage;
 use crate::analysis::plan::comparison::{Comparison, ObjectPair, ObjectVersion};
 use crate::analysis::plan::json::{Lookup, to_u32};
 use crate::analysis::plan::rollout::Strategy;
@@ -51,6 +53,8 @@ pub(super) struct Demands<'a> {
     pub(super) violations: Vec<(Severity, String, Violation<'a>)>,
     /// The workloads whose number of Pods the input does not show.
     pub(super) uncounted: Vec<String>,
+    /// The workloads whose JVM does not fit the memory limit that a LimitRange adds, each with the level.
+    pub(super) starved: Vec<(Severity, String)>,
 }
 
 impl<'a> Demands<'a> {
@@ -67,7 +71,7 @@ impl<'a> Demands<'a> {
         if let Some(pair) = &pair {
             let changes = pair.changes();
             is_restarted |= changes.iter().any(|change| change.path().starts_with(&["spec", "template"]));
-            if changes.is_empty() && !is_restarted {
+            if changes.is_empty() && !is_restarted && autoscaled_minimum(&pair.new) <= replicas(&pair.old) {
                 return;
             }
         }
@@ -142,8 +146,9 @@ impl<'a> Demands<'a> {
             }
             old_pod = Some(running.map_or(template, |running| running.first.clone()));
         }
-        // An apply keeps the number that an autoscaler has set.
+        // An apply keeps the number that an autoscaler has set, but the autoscaler then restores its minimum.
         let count = replicas(old.filter(|_| new.value.at("spec.replicas").is_null()).unwrap_or(new));
+        let count = count.max(autoscaled_minimum(new));
         let (replaced, unavailable) = match Strategy::new(&new.value, count) {
             Strategy::Rolling { partition, unavailable } if is_restarted => {
                 (count.min(old_count).saturating_sub(partition), unavailable)
@@ -153,6 +158,7 @@ impl<'a> Demands<'a> {
         let (removed, added) = (old_count.saturating_sub(count), count.saturating_sub(old_count));
         if added > 0 || replaced > 0 {
             self.violations.extend(violations.into_iter().map(|violation| (severity, label.clone(), violation)));
+            self.starved.extend(has_default_limit_below_jvm(new, &pod).then(|| (severity, label.clone())));
         }
         if new.kind() == "Deployment" && (old.is_none() || is_restarted) {
             let replica_set = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet"});
@@ -204,6 +210,20 @@ impl<'a> Demands<'a> {
 fn created_by_controller(owner: &ObjectVersion<'_>, new: Value, count: u32, is_claim: bool) -> ObjectDemand {
     let (label, severity) = (owner.object.label(), stall_severity(owner));
     ObjectDemand { label, severity, old: None, new, count, is_claim, is_certain: true }
+}
+
+/// Returns 0 for a workload without an autoscaler.
+fn autoscaled_minimum(workload: &ObjectVersion<'_>) -> u32 {
+    workload.workload().filter(|workload| workload.scaler.is_some()).map_or(0, Workload::count)
+}
+
+/// `admitted` is the workload's Pod with the defaults of the LimitRanges.
+fn has_default_limit_below_jvm(workload: &ObjectVersion<'_>, admitted: &Pod) -> bool {
+    workload.components().filter_map(|component| component.container.as_ref()).any(|container| {
+        let needed = container.memory.jvm.as_ref().map_or(0, minimum_usage);
+        !container.memory.resources.limits.contains_key("memory")
+            && admitted.memory_limit(&container.name).is_some_and(|limit| limit < needed)
+    })
 }
 
 fn replicas(workload: &ObjectVersion<'_>) -> u32 {

@@ -54,6 +54,12 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, c
         for (severity, object, violation) in &namespace.demands.violations {
             report_violation(*severity, object, violation, collector);
         }
+        for (severity, workload) in &namespace.demands.starved {
+            let message =
+                msg!("The new Pods can be OOMKilled: a LimitRange's default limit is below what the JVM needs");
+            let effect = Effect::new(*severity, message).help(msg!("Set a memory limit that covers the JVM"));
+            collector.add(Rank::Direct, workload, effect);
+        }
         for workload in &namespace.demands.uncounted {
             let reason = msg!("the input does not show which Pods the quotas and LimitRanges must admit");
             collector.record(workload, String::new(), unknown(reason));

@@ -83,7 +83,7 @@ pub(super) fn assess_removed(
     let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
         None
     } else if is_proxy_route(old) {
-        Some(proxy_ingress_verdict())
+        Some(assess_removed_route(comparison))
     } else if autoscaling::is_proxy_autoscaler(old) {
         Some(autoscaling::assess_removed())
     } else if acl_sync::is_sync_object(old) {
@@ -103,6 +103,21 @@ pub(super) fn assess_removed(
          `kubectl apply` does not"
     );
     collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
+}
+
+/// Assesses the removal of an Ingress or a route of the proxies, by the external addresses that remain.
+fn assess_removed_route(comparison: &Comparison<'_>) -> Verdict {
+    for object in &comparison.new.objects {
+        if matches!(object.identity.kind.as_str(), "Ingress" | "GRPCRoute" | "Service") {
+            let version = ObjectVersion::new(comparison.new, object);
+            let is_exposed = matches!(version.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
+            if is_proxy_route(&version) || (is_exposed && version.component_label() == Some("proxy")) {
+                return proxy_ingress_verdict();
+            }
+        }
+    }
+    Effect::new(Severity::Stop, msg!("External gRPC clients can no longer connect: the proxies have no other address"))
+        .into()
 }
 
 pub(super) fn proxy_ingress_verdict() -> Verdict {

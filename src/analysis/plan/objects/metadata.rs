@@ -9,12 +9,15 @@ use crate::diagnostic::msg;
 use crate::k8s::{pruning, schema};
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
-const DESCRIPTIVE_KEY_PREFIXES: [&str; 21] = [
+const DESCRIPTIVE_KEY_PREFIXES: [&str; 25] = [
+    "a8r.io/",
     "ad.datadoghq.com/",
     "app.kubernetes.io/",
+    "app.openshift.io/",
     "argocd.argoproj.io/compare-options",
     "argocd.argoproj.io/sync-wave",
     "argocd.argoproj.io/tracking-id",
+    "backstage.io/",
     "cattle.io/timestamp",
     "co.elastic.logs/",
     "fluentbit.io/",
@@ -26,6 +29,7 @@ const DESCRIPTIVE_KEY_PREFIXES: [&str; 21] = [
     "kubesphere.io/restartedAt",
     "meta.helm.sh/",
     "prometheus.io/",
+    "resource.opentelemetry.io/",
     "reloader.stakater.com/last-reloaded-from",
     "rmq.dev/ignore",
     "tags.datadoghq.com/",
@@ -72,6 +76,19 @@ pub(in crate::analysis::plan) fn is_descriptive_name(name: &str) -> bool {
         .contains(&name.as_str())
 }
 
+/// Returns true for a key under an organization's own domain. Tools use a vendor's domain, or one such as `.io`.
+fn is_organization_key(key: &str) -> bool {
+    const TOP_LEVEL_DOMAINS: [&str; 11] =
+        ["cn", "com", "corp", "de", "eu", "example", "fr", "internal", "jp", "net", "uk"];
+    const TOOL_WORDS: &str = "alibaba aliyun amazon azure baidu cisco citrix cloud cyberark dynatrace enable f5 google \
+        hashicorp huawei ibm inject kubernetes mesh microsoft newrelic nginx nvidia oracle proxy redhat sidecar stakater \
+        tencent vmware volc";
+    let Some((domain, _)) = key.split_once('/') else { return false };
+    let key = key.to_ascii_lowercase();
+    domain.rsplit_once('.').is_some_and(|(_, top_level)| TOP_LEVEL_DOMAINS.contains(&top_level))
+        && !TOOL_WORDS.split(' ').any(|word| key.contains(word))
+}
+
 /// Returns true for a label or annotation key that does not affect behaviour.
 /// That includes every key without a prefix, because Kubernetes components always use a prefix.
 fn is_descriptive(key: &str) -> bool {
@@ -102,9 +119,10 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&
         ["annotations", key] if is_inert && !DEPLOY_TOOL_PREFIXES.iter().any(|prefix| key.contains(prefix)) => {
             Verdict::Harmless("Kubernetes ignores annotations on this kind of object")
         }
-        ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
+        ["annotations", _] if kind == "Ingress" || pair.new.value.at("spec.type") == "LoadBalancer" => {
             unknown(msg!("annotations configure the load balancer, and some recreate it or change its address"))
         }
+        ["annotations", key] if is_organization_key(key) => Verdict::Harmless("it is only descriptive metadata"),
         _ => NOT_ASSESSED,
     }
 }
@@ -115,6 +133,9 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
     match path {
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
+        ["labels", key] if is_selected_by_other_object(pair, key) => unknown(msg!(
+            "a Service, NetworkPolicy or PodDisruptionBudget of another application selects by this label"
+        )),
         ["annotations", key] if is_checksum(key) => assess_checksum(pair, key),
         ["annotations", key] if EVICTION_GUARDS.iter().any(|(guard, _)| guard == key) => {
             let value = pair.new.value.at("spec.template").annotation(key).unwrap_or_default();
@@ -123,9 +144,18 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
             }
             harmful(Severity::Behind, msg!("From now on, an autoscaler may evict these Pods"))
         }
-        ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it is only descriptive Pod metadata"),
+        ["labels" | "annotations", key] if is_descriptive(key) || is_organization_key(key) => {
+            Verdict::Harmless("it is only descriptive Pod metadata")
+        }
+        ["labels" | "annotations", _] => unknown(msg!("a webhook or a controller may act on a key with this prefix")),
         _ => NOT_ASSESSED,
     }
+}
+
+fn is_selected_by_other_object(pair: &ObjectPair<'_>, key: &str) -> bool {
+    let values = [&pair.old, &pair.new].map(|side| side.value.at("spec.template.metadata.labels").field(key).as_str());
+    let selectors = &pair.old.side.status.other_selectors;
+    values.into_iter().chain([None]).any(|value| selectors.contains(&(key.to_owned(), value.map(str::to_owned))))
 }
 
 /// Returns true if an annotation key looks like a checksum that restarts the Pods when their config changes.

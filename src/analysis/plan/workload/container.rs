@@ -79,7 +79,7 @@ pub(super) fn assess_change(
         ["env", variable] | ["env", variable, "value"] => assess_env_var(context, &container, variable),
         ["ports", port, ..] if port.contains("metrics") => assess_metrics_port(context, &container),
         ["ports", _, rest @ ..] => assess_port(&container, rest, change),
-        ["startupProbe"] if is_rendered && is_placeholder_switched(change) => {
+        ["startupProbe", ..] if is_rendered && is_placeholder_switched(&container) => {
             Verdict::Harmless("the probe always succeeds")
         }
         ["startupProbe" | "livenessProbe", ..] if server.is_some() && pod::is_coordinator_switched(pair) => {
@@ -276,9 +276,11 @@ fn assess_probe(
 }
 
 /// Returns true if the change adds or removes the probe of a container that serves nothing, without a delay.
-fn is_placeholder_switched(change: &Change<'_>) -> bool {
-    let probe = if change.is_addition() { change.new } else { change.old };
-    *probe.at("exec.command") == serde_json::json!([scripts::PLACEHOLDER_PROBE])
+fn is_placeholder_switched(container: &Container<'_>) -> bool {
+    let [old, new] = [container.old, container.new].map(|container| container.at("startupProbe"));
+    let probe = if old.is_null() { new } else { old };
+    old.is_null() != new.is_null()
+        && *probe.at("exec.command") == serde_json::json!([scripts::PLACEHOLDER_PROBE])
         && probe.at("initialDelaySeconds").is_null()
 }
 

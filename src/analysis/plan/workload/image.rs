@@ -89,7 +89,7 @@ fn is_same_repository(old: &Image, new: &Image) -> bool {
 /// Returns what follows the version in a tag, such as `alpine`; `None` if the tag has no version or no suffix.
 fn tag_variant(image: &Image) -> Option<&str> {
     image.version()?;
-    let (_version, variant) = image.tag.as_deref()?.split_once('-')?;
+    let (_version, variant) = image.base_tag()?.split_once('-')?;
     Some(variant)
 }
 

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::Context;
+use super::scheduling::selects_all_nodes;
 use super::zones::{self, ANTI_AFFINITY_PATH, SPREAD_PATH, ZoneRule};
 use crate::analysis::discovery::NodeConstraint;
 use crate::analysis::plan::Severity;
@@ -90,6 +91,8 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
             Verdict::Harmless("the Pods can run on more nodes")
         } else if is_placement_known(context) {
             Verdict::Covered
+        } else if selects_all_nodes(&context.pair.old.side.status, context.pair.new.value.pod_spec()) {
+            Verdict::Harmless("every node satisfies it")
         } else {
             unknown_scheduling_verdict()
         };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::analysis::discovery::{Selector, Workload, includes};
+use crate::analysis::discovery::{Labels, Selector, Workload, includes};
 use crate::analysis::plan::Severity;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::{Lookup, milli, parse_labels, parse_selector};
@@ -97,13 +97,22 @@ fn unfit_nodes<'a>(status: &'a Status, pod: &Value, replaced: Option<&Workload>)
         {
             *need = need.saturating_add(all.saturating_sub(own));
         }
-        let is_selected = includes(&node.labels, &required_labels)
-            && (terms.is_empty() || terms.iter().any(|term| term.matches(&node.labels)));
-        if let Some(cause) = why_unfit(node, pod, is_selected, needed) {
+        if let Some(cause) = why_unfit(node, pod, is_selected(node, &required_labels, &terms), needed) {
             unfit.insert(name.as_str(), cause);
         }
     }
     unfit
+}
+
+/// Returns true if the input has Nodes, and the Pod's selector and node affinity match each of them.
+pub(super) fn selects_all_nodes(status: &Status, pod: &Value) -> bool {
+    let required_labels = parse_labels(pod.at("nodeSelector"));
+    let terms = affinity_terms(pod);
+    status.has_nodes() && status.nodes.values().all(|node| is_selected(node, &required_labels, &terms))
+}
+
+fn is_selected(node: &LiveNode, required_labels: &Labels, terms: &[Selector]) -> bool {
+    includes(&node.labels, required_labels) && (terms.is_empty() || terms.iter().any(|term| term.matches(&node.labels)))
 }
 
 fn affinity_terms(pod: &Value) -> Vec<Selector> {

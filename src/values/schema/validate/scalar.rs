@@ -5,7 +5,9 @@ use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
 use crate::values::schema::Kind;
 use crate::values::schema::defaults::scalar_to_string;
 use crate::values::schema::display::{clip, format_alternatives, quote};
-use crate::values::schema::format::{CONFIG_VALUE, Format, FormatError, SECRET_NAME, contains_second_option};
+use crate::values::schema::format::{
+    CONFIG_VALUE, Format, FormatError, SECRET_NAME, USER_NAME, contains_second_option,
+};
 
 use crate::yaml::{Entry, Node, Value};
 
@@ -154,7 +156,9 @@ impl Validator<'_> {
             return;
         };
         // An invalid Secret name may be the secret itself, pasted by mistake.
-        let is_secret_name_field = format.expected == SECRET_NAME.expected;
+        let is_secret_name_field = format.expected == SECRET_NAME.expected
+            // So may a user name of the form `name:password`.
+            || (format.expected == USER_NAME.expected && text.contains([':', '：', '=', '/', '@']));
         let message = if target.is_secret || is_secret_name_field {
             msg!("`{}` is not {}", target.path, format.expected)
         } else if text.is_empty() {

@@ -1,6 +1,7 @@
 //! Reports unknown keys and suggests the intended ones.
 
 use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
+use crate::values::derived_keys::LOCAL_PROXY_HELP;
 use crate::values::is_shared_key;
 use crate::values::schema::display::{clip, format_alternatives};
 use crate::values::schema::path::join;
@@ -14,7 +15,7 @@ pub(super) fn unknown_key_error(root_fields: Fields, fields: Fields, entry: &Ent
     let suffix = if parent_path.is_empty() { Message::default() } else { msg!(" in `{}`", parent_path) };
     Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}`{}", clip(&entry.key), suffix))
         .at(entry.key_location.or(entry.value.location))
-        .help(unknown_key_help(root_fields, fields, &entry.key))
+        .help(unknown_key_help(root_fields, fields, parent_path, &entry.key))
         .path(path)
 }
 
@@ -48,8 +49,11 @@ const OTHER_CHART_KEY_SYNONYMS: [(&str, &str); 4] =
     [("dashboard", "console"), ("nameserver", "namesrv"), ("name-server", "namesrv"), ("auth", "acl")];
 
 /// Returns the most specific help for a key that is not in `fields`. `root_fields` are searched for its proper section.
-fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
+fn unknown_key_help(root_fields: Fields, fields: Fields, parent_path: &str, key: &str) -> Message {
     const MAX_LISTED_KEYS: usize = 12;
+    if let Some(help) = known_key_help(&join(parent_path, key)) {
+        return help.into();
+    }
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
@@ -67,7 +71,7 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     {
         return Message::suggestion(equivalent);
     }
-    let sections = sections_with_key(root_fields, key);
+    let sections = sections_with_key(root_fields, parent_path, key);
     if !sections.is_empty() {
         return msg!("`{}` belongs under {}", clip(key), format_alternatives(&sections));
     }
@@ -75,10 +79,28 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     msg!("use a supported key, such as {}", format_alternatives(&names))
 }
 
-/// Returns up to four sections that have a field named `key`, broker sections first.
-fn sections_with_key(root_fields: Fields, key: &str) -> Vec<String> {
+/// Returns the help for a key that users expect, but that the values do not have.
+fn known_key_help(path: &str) -> Option<&'static str> {
+    Some(match path {
+        "proxy.mode" | "proxy.proxyMode" | "broker.enableProxy" => LOCAL_PROXY_HELP,
+        "console.namesrvAddr" | "console.namesrvAddrs" => "to list another cluster, see docs/console.md",
+        "tls.mutual" | "tls.mtls" | "tls.clientAuth" => {
+            "`rmq` does not support mutual TLS; authenticate clients as ACL users, as in docs/accounts.md"
+        }
+        "inheritGlobal" | "fullnameOverride" => {
+            "only charts/rocketmq has this key; check such values with `helm template . -f FILE | rmq lint -`"
+        }
+        _ => return None,
+    })
+}
+
+/// Returns up to four sections that have a field named `key`, broker sections first. A key of the same name in another
+/// top-level section than `parent_path` means something else.
+fn sections_with_key(root_fields: Fields, parent_path: &str, key: &str) -> Vec<String> {
     let mut sections = Vec::new();
     collect_sections_with_key(root_fields, key, "", &mut sections);
+    let top_level = parent_path.split(['.', '[']).next();
+    sections.retain(|section| parent_path.is_empty() || section.split('.').next() == top_level);
     let (broker_sections, other_sections): (Vec<_>, Vec<_>) =
         sections.into_iter().partition(|section| section.starts_with("broker"));
     broker_sections.into_iter().chain(other_sections).take(4).collect()

@@ -102,9 +102,18 @@ impl Client {
 
     /// Creates an object.
     pub fn create(&self, object: &Value) -> Result<Value> {
+        self.post(object, "")
+    }
+
+    /// Validates and admits an object without storing it.
+    pub fn create_dry_run(&self, object: &Value) -> Result<Value> {
+        self.post(object, "?dryRun=All")
+    }
+
+    fn post(&self, object: &Value, query: &str) -> Result<Value> {
         let path = kind::object_path(object)?;
         let (collection, _) = path.rsplit_once('/').context("a path without a slash")?;
-        self.request_json(&Method::POST, collection, Some(("application/json", object)))
+        self.request_json(&Method::POST, &format!("{collection}{query}"), Some(("application/json", object)))
     }
 
     /// Applies an object like `kubectl apply --server-side`, with strict field validation.

@@ -20,7 +20,7 @@ use crate::control_plane::ControlPlane;
 use crate::control_plane::client::Client;
 use crate::kubelet::volumes::node_disk_path;
 use crate::network::{CLUSTER_DNS_IP, ClusterRouter, GATEWAY_IP, Host};
-use crate::process::{Daemon, wait_for};
+use crate::process::{Daemon, capture_stdout, wait_for};
 use crate::sandbox::{ScratchDir, self_command_line};
 use crate::tools::NodeTools;
 use init::NodeSpec;
@@ -73,6 +73,17 @@ impl RealNodes {
             Ok((schedulable == node_addresses.len()).then_some(()))
         })?;
         Ok(nodes)
+    }
+
+    /// Loads an OCI archive into the containerd of every node.
+    pub fn import_image(&self, tools: &NodeTools, archive: &Path) -> Result<()> {
+        let ctr = tools.programs.iter().map(|directory| directory.join("ctr")).find(|path| path.exists());
+        for daemon in self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+            let mut command = Command::new("nsenter");
+            command.args(["--mount", "--target", &daemon.pid().to_string()]).arg(ctr.as_ref().context("no ctr")?);
+            capture_stdout(command.args(["--namespace", "k8s.io", "images", "import"]).arg(archive))?;
+        }
+        Ok(())
     }
 
     /// Fails if a program of a node has exited.

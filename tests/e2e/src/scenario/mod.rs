@@ -8,6 +8,7 @@ mod acknowledge;
 mod acl;
 mod address_unpinned;
 mod agent_cost;
+mod agent_in_image;
 mod agent_off;
 mod alerts;
 mod all_killed;
@@ -38,6 +39,7 @@ mod faults;
 mod files_deleted;
 mod footprint;
 mod forwarding;
+mod fragments;
 mod frozen;
 mod full_load;
 mod gaps;
@@ -157,6 +159,8 @@ pub const ALL: &[&Scenario] = &[
     &apply::ALL_EXAMPLES_SCENARIO,
     &plan::SCENARIO,
     &lint::SCENARIO,
+    &fragments::SCENARIO,
+    &fragments::ALL_MISTAKES,
     &deployments::admission::SCENARIO,
     &helm::SCENARIO,
     &boot::SCENARIO,
@@ -266,6 +270,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::rollouts::VERSION_5_5_1,
     &production::SCENARIO,
     &production_limits::SCENARIO,
+    &agent_in_image::SCENARIO,
     &credential_rotation::SCENARIO,
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,

@@ -33,7 +33,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     let declared = format!("topics={}", TOPICS.iter().map(|name| json!({"name": name})).collect::<Value>());
-    let changes = ["--set", "console.enabled=false,acl.users[0].rules[0].topic=*", "--set-json", &declared];
+    let changes = ["--set", "acl.users[0].rules[0].topic=*", "--set-json", &declared];
     let (mut release, guide) = prepare(testbed, &changes)?;
     // `prepare` adds the small JVMs of the other scenarios.
     release.objects = manifest::render(&testbed.tools, release.name, NAMESPACE, &[ARGUMENTS, changes].concat())?;

@@ -182,7 +182,7 @@ fn add_image(layout: &Path, name: &str, config: &Value, layers: &[&Value]) -> Re
     let manifest = json!({"schemaVersion": 2, "config": config_descriptor, "layers": layers});
     fs::write(layout.join("new"), manifest.to_string())?;
     let mut descriptor = add_blob(layout, "manifest.v1+json")?;
-    descriptor["annotations"] = json!({"io.containerd.image.name": name});
+    descriptor["annotations"] = json!({"io.containerd.image.name": name, "org.opencontainers.image.ref.name": name});
     Ok(descriptor)
 }
 

@@ -1,5 +1,5 @@
 //! Downloads the programs that e2e nodes run.
-//! Kubernetes, runc, the CNI plugins, JDK 8 and Traefik come from conda-forge, and containerd comes from apt.
+//! Kubernetes, runc, the CNI plugins, JDK 8, Buildah and Traefik come from conda-forge, and containerd comes from apt.
 //!
 //! The programs are unpacked into the cache instead of installed, because the containerd package would start a service.
 
@@ -45,6 +45,11 @@ pub fn fetch_node_tools() -> Result<Value> {
 /// Returns the home directory of JDK 8.
 pub fn fetch_jdk_8() -> Result<PathBuf> {
     create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])
+}
+
+/// Returns the Buildah executable, which builds a Dockerfile without a container engine.
+pub fn fetch_buildah() -> Result<PathBuf> {
+    Ok(create_conda_env("buildah", &["buildah=1.43.0", "netavark=1.17.2"])?.join("bin/buildah"))
 }
 
 /// Returns the Traefik executable.

@@ -5,7 +5,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
 use crate::cluster::publication::{Publication, Route};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::values::{AllowedClient, Exposure, ServiceType, StringMap, TrafficPolicy};
 
 pub(crate) const CODE: Code = Code { number: 713, name: "client-list-ineffective" };
@@ -16,6 +16,13 @@ pub(super) const RULE: Rule = Rule {
     manifest_checks: &[],
     suppresses: &[],
 };
+
+const TOO_WIDE: &str = "the client list cannot restrict the exposed ports: their traffic comes from node addresses";
+
+/// Returns true if a finding of this rule says that connections fail.
+pub(crate) fn blocks_clients(message: &Message) -> bool {
+    message.template() != TOO_WIDE
+}
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(clients) = cluster.allowed_clients() else { return };
@@ -47,14 +54,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         let message = "the client list has no address block for the exposed servers: external clients cannot connect";
         diagnostics.push(clients.warning(CODE, message).help("add a `cidr` entry, or stop exposing these servers"));
     } else if direct_uses_nat || proxy_uses_nat {
-        let message = "the client list cannot restrict the exposed ports: their traffic comes from node addresses";
         let help = if external.exposure.uses_node_addresses() || proxy_service == ServiceType::NodePort {
             "replace the node ports with load balancers whose `trafficPolicy` is `Local`, or add a firewall"
         } else {
             "use load balancers with `external.loadBalancer.trafficPolicy: Local`, or add a firewall"
         };
         diagnostics.push(
-            clients.warning(CODE, message)
+            clients.warning(CODE, TOO_WIDE)
                 .note("the list must include the nodes' addresses, and then admits any client that connects through a node")
                 .help(help),
         );

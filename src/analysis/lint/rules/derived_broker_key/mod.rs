@@ -11,7 +11,9 @@ use crate::analysis::lint::shared::config_keys::redacted_key;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Message, msg};
 use crate::values::Mode;
-use crate::values::derived_keys::{CONFIG_SECTIONS, DERIVED_KEYS, MODE_SPECIFIC_KEYS, OTLP_HELP, source_field};
+use crate::values::derived_keys::{
+    CONFIG_SECTIONS, DERIVED_KEYS, LOCAL_PROXY_HELP, MODE_SPECIFIC_KEYS, OTLP_HELP, source_field,
+};
 
 pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
@@ -35,6 +37,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             let message = msg!("`{}` cannot be set directly: `rmq` derives it from other values", key);
             let help = match entry.key.as_str() {
                 "metricsExporterType" => OTLP_HELP.into(),
+                "proxyMode" => LOCAL_PROXY_HELP.into(),
                 _ => msg!("remove it: `rmq` derives it from `{}`", field),
             };
             diagnostics.push(entry.key.error(CODE, message).help(help));

@@ -12,7 +12,7 @@ use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::model::{Container, Model};
 use crate::cluster::{Cluster, Metrics, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
 use crate::k8s::size::{MIB, format_mebibytes};
 
 pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
@@ -68,6 +68,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let runs_mqadmin =
         matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
     let runs_join = cluster.has_agent() && !cluster.name_servers.joined.is_empty();
+    diagnostics.extend(check_pool_in_values(cluster).into_iter().collect());
     let resolved = cluster.resolved();
     for (has_jvm, resources, required) in [
         (cluster.has_coordinator(), &resolved.coordinator_resources, 96 * MIB),
@@ -78,6 +79,34 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             diagnostics.push(limit.warning(CODE, "the JVM may need more memory than its container's limit").help(help));
         }
     }
+}
+
+/// Like [`check_transient_store_pool`]. Every group has a broker that allocates the pool.
+fn check_pool_in_values(cluster: &Cluster) -> Option<Diagnostic> {
+    let entry = cluster.brokers.config_entry("transientStorePoolEnable")?;
+    let is_skipped = !cluster.version.is_v5() && cluster.broker_setting("flushDiskType") == Some("SYNC_FLUSH");
+    if !entry.value.eq_ignore_ascii_case("true") || is_skipped {
+        return None;
+    }
+
+    let mut pool_bytes = 1_u64;
+    for key in ["transientStorePoolSize", "mappedFileSizeCommitLog"] {
+        pool_bytes = pool_bytes.saturating_mul(cluster.broker_setting(key)?.parse().ok()?);
+    }
+    let direct_bytes = cluster.brokers.process.memory.jvm.as_ref()?.direct.as_ref()?.value;
+    let help = msg!(
+        "remove `transientStorePoolEnable`, or raise `broker.jvm.direct` above {} MiB, and the memory limit to match",
+        pool_bytes.div_ceil(MIB)
+    );
+    (direct_bytes < pool_bytes).then(|| entry.value.error(CODE, describe_pool(pool_bytes, direct_bytes)).help(help))
+}
+
+fn describe_pool(pool_bytes: u64, direct_bytes: u64) -> Message {
+    msg!(
+        "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, but the JVM allows {} MiB",
+        pool_bytes.div_ceil(MIB),
+        direct_bytes / MIB
+    )
 }
 
 /// Reports a memory limit that is too low for the Job that creates topics. `rmq` derives the Job's heap size from the
@@ -110,12 +139,7 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
             return None;
         }
         let mebibytes = pool_bytes.div_ceil(MIB);
-        let message = msg!(
-            "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, but the JVM \
-             allows {} MiB",
-            mebibytes,
-            direct_bytes / MIB
-        );
+        let message = describe_pool(pool_bytes, direct_bytes);
         let help = msg!(
             "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB, and the memory limit \
              to match",

@@ -1,6 +1,8 @@
 //! An environment variable that the image does not read.
 
-use super::{Check, Rule, Server};
+mod values;
+
+use super::{Check, ModelCheck, Rule, Server};
 use crate::analysis::discovery::{Image, Variable};
 use crate::analysis::lint::shared::SERVER_ROLES;
 use crate::cluster::Role;
@@ -12,7 +14,7 @@ pub(crate) const CODE: Code = Code { number: 323, name: "ignored-variable" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: None,
+    model_check: Some(ModelCheck::Values(values::check, "a separate check reads the start scripts of manifests")),
     manifest_checks: &[
         Check::Variable(SERVER_ROLES, check_server_variable),
         Check::Variable(&[Role::Console], check_dashboard_variable),

@@ -8,6 +8,7 @@ use crate::analysis::discovery::volume::Mount;
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Message, msg, nearest};
+use crate::k8s::dns::{is_dns_label, is_dns_subdomain};
 use crate::k8s::documents::Object;
 use crate::k8s::schema;
 use crate::k8s::view::{ContainerPort, WorkloadKind};
@@ -139,20 +140,6 @@ fn check_name(
 /// Returns true for a placeholder name, such as the `RELEASE-NAME` that older versions of `helm template` print.
 fn is_placeholder(text: &str) -> bool {
     !text.contains(char::is_control) && (has_placeholder(text) || text.contains("RELEASE-NAME") || text.contains("__"))
-}
-
-fn is_dns_label(text: &str) -> bool {
-    text.len() <= 63 && has_dns_label_syntax(text)
-}
-
-fn is_dns_subdomain(text: &str) -> bool {
-    text.len() <= 253 && text.split('.').all(has_dns_label_syntax)
-}
-
-/// Returns true if `text` has the syntax of a DNS label, whatever its length.
-fn has_dns_label_syntax(text: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
 }
 
 /// Validates objects against the Kubernetes schema. These findings have their own codes from `diagnostic::code`.

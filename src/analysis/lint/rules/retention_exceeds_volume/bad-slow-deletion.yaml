@@ -1,4 +1,4 @@
 traffic: {perSecond: 1000}  # RMQ608
 broker:
-  config: {mappedFileSizeCommitLog: 1048576}
+  config: {mappedFileSizeCommitLog: 1048576, maxMessageSize: 65536}
   persistence: {size: 460Gi}

@@ -6,12 +6,14 @@
 //! - RocketMQ 5.5.0, `tieredstore/.../MessageStoreConfig.java`: the default backend is `MemoryFileSegment`.
 //! - apache/rocketmq-mqtt, README, "Meta Persistence".
 
+mod limits;
 mod switches;
 mod volumes;
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Cluster, ConfigEntry, naming};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg, nearest};
+use crate::rocketmq::Image;
 use crate::rocketmq::keys::{ConfigClass, ConfigFile, Dependency, OWN_PACKAGE};
 use crate::values::derived_keys::{CONFIG_SECTIONS, section_key, source_field};
 use crate::values::is_derived_key;
@@ -59,12 +61,20 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     ];
     diagnostics.extend(findings.into_iter().flatten().collect());
     switches::check(cluster, diagnostics);
+    limits::check(cluster, diagnostics);
 }
 
 const TIERED_PLUG_IN: &str = "org.apache.rocketmq.tieredstore.TieredMessageStore";
 
 fn check_class(cluster: &Cluster, entry: &ConfigEntry, class: &str) -> Option<Diagnostic> {
-    let (name, table) = (class.strip_prefix(OWN_PACKAGE)?, cluster.keys.table);
+    let table = cluster.keys.table;
+    let process = &cluster.brokers.process;
+    let has_only_official_classes = Image::from_reference(&process.origin).is_official()
+        && process.workload.extra_volume_mounts.is_empty()
+        && cluster.patches.is_empty();
+    let stops_broker = has_only_official_classes && entry.key.value == "messageStorePlugIn";
+
+    let name = class.strip_prefix(OWN_PACKAGE).or(stops_broker.then_some(class))?;
     if table.plug_in_classes().any(|known| known == name) {
         return None;
     }
@@ -74,7 +84,8 @@ fn check_class(cluster: &Cluster, entry: &ConfigEntry, class: &str) -> Option<Di
         None => "use a class of this version, or an image that adds the class".into(),
     };
     let message = msg!("`{}` names a class that RocketMQ {} does not provide for it", entry.key.value, table.version());
-    Some(entry.value.warning(CODE, message).help(help))
+    let finding = if stops_broker { entry.value.error(CODE, message) } else { entry.value.warning(CODE, message) };
+    Some(finding.help(help))
 }
 
 fn check_path(cluster: &Cluster, file: ConfigFile, entry: &ConfigEntry, kind: Dependency) -> Option<Diagnostic> {

@@ -13,6 +13,11 @@ pub(super) const CODE: Code = Code { number: 806, name: "disk-pressure" };
 /// The check warns this many percentage points before a broker deletes or rejects messages.
 const MARGIN_PERCENT: u64 = 5;
 
+/// A forecast needs an hour of messages, and enough of them that they can account for the disk usage.
+const MIN_GROWTH_SECONDS: u64 = 3600;
+const MIN_GROWTH_PERCENT: u64 = 50;
+const MIN_GROWTH_FILES: u64 = 8;
+
 /// Checks the disk usage of every broker, and the effective retention of every master.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
@@ -68,8 +73,14 @@ fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, out
 /// Warns if the master's oldest message is younger than its retention, which means that it deletes messages early.
 fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, outcome: &mut Outcome) {
     let first_offset = master.stat("commitLogMinOffset");
+    if master.stat("commitLogMaxOffset") == Some(0) {
+        return;
+    }
     // A broker that has never deleted a file keeps every message, however young the oldest one is.
-    if first_offset == Some(0) || master.stat("commitLogMaxOffset") == Some(0) {
+    if first_offset == Some(0) {
+        if let Some(finding) = check_growth(topology, group, master) {
+            outcome.report(finding);
+        }
         return;
     }
     let oldest_message_age = topology.stat_age(master, "earliestMessageTimeStamp");
@@ -92,4 +103,29 @@ fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, 
             .help(msg!("expand the volumes, or lower `fileReservedTime` to the retention that they can hold"));
         outcome.report(finding);
     }
+}
+
+/// Warns if the disk reaches the limit for forced deletion within the retention, at the average rate so far.
+fn check_growth(topology: &Topology<'_>, group: &Group<'_>, master: &Broker) -> Option<Diagnostic> {
+    let age = topology.stat_age(master, "earliestMessageTimeStamp").filter(|age| *age >= MIN_GROWTH_SECONDS)?;
+    let stored_files =
+        master.stat("commitLogMaxOffset")? / master.setting_number("mappedFileSizeCommitLog").unwrap_or(1 << 30).max(1);
+    let percent = master.disk_percent()?;
+    let limit = master.forced_deletion_percent()?;
+    if percent < MIN_GROWTH_PERCENT || percent + MARGIN_PERCENT > limit || stored_files < MIN_GROWTH_FILES {
+        return None;
+    }
+
+    let lifetime = age.saturating_mul(limit) / percent;
+    let hours =
+        master.setting_number("fileReservedTime").filter(|hours| lifetime < hours.saturating_mul(3600) / 10 * 9)?;
+    let message = msg!(
+        "at its rate so far, broker group `{}` starts to delete messages in {}, long before its retention of {} h ends",
+        printable(group.name),
+        duration(lifetime - age),
+        hours
+    );
+    let finding =
+        Diagnostic::warning(CODE, message).note(msg!("this estimate assumes that the disk holds only messages"));
+    Some(finding.help(msg!("expand the volumes, or lower `fileReservedTime` to the retention that they can hold")))
 }

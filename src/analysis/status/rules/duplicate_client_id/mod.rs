@@ -1,8 +1,11 @@
-//! Two consumers of one group that have the same client ID.
+//! Two consumers of one group that have the same client ID, or the same queue.
+
+use std::collections::BTreeMap;
 
 use crate::analysis::status::consumers;
 use crate::analysis::status::format::{list, printable};
 use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::Client;
 use crate::analysis::status::topology::Topology;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
@@ -14,7 +17,10 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         // The ID matters only where it assigns the queues.
         let assigns_queues = !group.is_broadcasting() && !group.shares_queues();
         let Some((id, addresses)) = consumers::duplicate_id(clients).filter(|_| assigns_queues) else {
-            outcome.pass();
+            match check_owners(&group.name, clients).filter(|_| assigns_queues) {
+                Some(finding) => outcome.report_consumer(&group.name, finding),
+                None => outcome.pass(),
+            }
             continue;
         };
         let (name, id) = (printable(&group.name), printable(id));
@@ -25,4 +31,25 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             .help(msg!("remove `rocketmq.client.name` and `setInstanceName`, or include the Pod name in the value"));
         outcome.report_consumer(&group.name, finding);
     }
+}
+
+/// Reports the first queue that is assigned to two client IDs.
+fn check_owners(group: &str, clients: &[Client]) -> Option<Diagnostic> {
+    let mut owners = BTreeMap::new();
+    for client in clients {
+        for queue in client.queues.iter().flatten() {
+            let owner = *owners.entry((&queue.topic, &queue.broker_group, queue.id)).or_insert(&client.id);
+            if *owner != client.id {
+                let message = msg!(
+                    "`{}` and `{}` of consumer group `{}` read the same queue, so messages are consumed twice",
+                    printable(owner),
+                    printable(&client.id),
+                    printable(group)
+                );
+                let help = msg!("check again after 30 s; then give all its consumers the same allocation strategy");
+                return Some(Diagnostic::warning(CODE, message).help(help));
+            }
+        }
+    }
+    None
 }

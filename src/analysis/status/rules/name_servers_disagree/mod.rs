@@ -37,11 +37,13 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     // Name servers remove a dead broker at different times. The other checks report that broker.
     let mut all_routes: BTreeMap<Route<'_>, &str> = BTreeMap::new();
     for registration in servers.iter().flat_map(|server| server.groups.iter().flatten()) {
-        let live = routes(registration).filter(|(_, _, address)| !topology.is_broker_down(address));
+        let live =
+            routes(registration).filter(|route| !topology.is_broker_down(route.2) && !is_outdated(topology, route));
         all_routes.extend(live.map(|route| (route, registration.cluster.as_str())));
     }
     for server in servers {
         let name = topology.name(&server.address);
+        check_masters(topology, &name, server.groups.as_deref().unwrap_or_default(), outcome);
         match &server.groups {
             Some(registrations) => check_routes(topology, &server.address, registrations, &all_routes, outcome),
             None if topology.is_down(&server.address) => {
@@ -75,6 +77,29 @@ fn check_unregistered_replicas(topology: &Topology<'_>, outcome: &mut Outcome) {
         outcome.report(
             Diagnostic::warning(CODE, message).note(msg!("clients would not find them after a failover")).help(help),
         );
+    }
+}
+
+/// Returns true for a route that contradicts the broker's own role, while the group has one registered master.
+fn is_outdated(topology: &Topology<'_>, (group, id, address): &Route<'_>) -> bool {
+    let Some(group) = topology.groups.get(group) else { return false };
+    let has_master = group.master().is_some_and(|master| group.registered_masters.contains(master.address.as_str()));
+    has_master && group.is_master(address).is_some_and(|is_master| is_master != (*id == "0"))
+}
+
+/// Reports a name server that sends its producers to a replica.
+fn check_masters(topology: &Topology<'_>, server: &str, registrations: &[Registration], outcome: &mut Outcome) {
+    for route @ (group, id, address) in registrations.iter().flat_map(routes) {
+        if id == "0" && is_outdated(topology, &route) {
+            let message = msg!(
+                "name server `{}` lists the replica `{}` as the master: its producers cannot send to that group",
+                server,
+                topology.name(address)
+            );
+            let help =
+                msg!("check again after 30 s; then check that each broker's `namesrvAddr` lists every name server");
+            outcome.report_blocked(group, Diagnostic::error(CODE, message).help(help));
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::analysis::status::format::printable;
 use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::Broker;
 use crate::analysis::status::topology::{Group, Topology};
 use crate::diagnostic::{Code, Diagnostic, msg};
 
@@ -21,6 +22,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
     for group in topology.groups.values() {
         check_group(topology, group, outcome);
+        check_replica_permissions(topology, group, outcome);
     }
     if topology.snapshot.expected_groups.is_empty() {
         outcome.not_applicable(msg!("a fully stopped broker group is detected only with `RMQ_BROKER_GROUPS`"), None);
@@ -30,6 +32,17 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         outcome.blocked_groups.extend(topology.groups.keys().map(|name| (*name).to_owned()));
         let finding = Diagnostic::error(CODE, msg!("every master is read-only: producers cannot send"));
         outcome.report(finding.help(msg!("make a broker group writable: its `brokerPermission` must be 6")));
+    }
+}
+
+/// Reports the replicas that would reject sends after a failover, although their master accepts them.
+fn check_replica_permissions(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome) {
+    if group.sync_state.is_none() || group.master().and_then(Broker::is_read_only) != Some(false) {
+        return;
+    }
+    for replica in group.brokers().filter(|broker| broker.is_read_only() == Some(true)) {
+        let message = msg!("`{}` is read-only: sends stop if it becomes the master", topology.name(&replica.address));
+        outcome.report(Diagnostic::warning(CODE, message).help(msg!("set its `brokerPermission` to 6")));
     }
 }
 

@@ -1,44 +1,12 @@
-//! The production checklist, for `rmq lint --production`. It checks choices that are valid for other clusters.
+//! The production checklist: the values that enable each protection.
 
-use super::rules::heap_above_request;
-use crate::cluster::{self, Cluster, Login, RequestedRelease};
-use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use super::locate;
+use crate::analysis::lint::rules::heap_above_request;
+use crate::cluster::publication::Publication;
+use crate::cluster::{Cluster, Console, Login};
+use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, code};
-use crate::values::{self, Encryption, Input, Loaded, SyncMode, resource};
-
-/// Returns true if `rmq lint --production` can report this code where plain `rmq lint` does not.
-pub(super) fn has_code(code: Code) -> bool {
-    (code::PRODUCTION_WITHOUT_ACL.number..=code::PRODUCTION_UNPINNED_VERSION.number).contains(&code.number)
-        || code == heap_above_request::CODE
-}
-
-/// Adds the checklist's findings for each values file and each `RocketMQCluster` in `files`.
-#[cfg_attr(not(feature = "cli"), expect(dead_code, reason = "only the command line has the checklist"))]
-pub(crate) fn check(sources: &Sources, files: &[SourceId], findings: &mut Diagnostics) {
-    let mut checklist = Diagnostics::new();
-    let mut is_checked = false;
-    for file in files {
-        let mut inputs: Vec<Input> =
-            resource::candidate_documents(sources, *file).iter().map(resource::document_input).collect();
-        if inputs.is_empty() {
-            inputs.push(Input::File(*file));
-        }
-        for input in inputs {
-            // The other checks report invalid values.
-            let Some(loaded) = values::load(sources, &[input]).value else { continue };
-            if let Some(cluster) = cluster::resolve(&loaded, &RequestedRelease::default()).value {
-                is_checked = true;
-                checklist.extend(check_cluster(&loaded, &cluster, *file));
-            }
-        }
-    }
-    if !is_checked && !findings.has_errors() {
-        let error = Diagnostic::error(code::OUTCOME_UNKNOWN, "`--production` found no values to check");
-        checklist.push(error.help("pass the values file or the `RocketMQCluster`, not the rendered manifests"));
-    }
-    findings.retain(|finding| finding.code != heap_above_request::CODE);
-    findings.extend(checklist);
-}
+use crate::values::{Encryption, Loaded, ServiceType, SyncMode};
 
 /// One item of the checklist.
 struct Item {
@@ -49,9 +17,10 @@ struct Item {
     fix: &'static str,
 }
 
-fn check_cluster(loaded: &Loaded, cluster: &Cluster, file: SourceId) -> Diagnostics {
+pub(super) fn check(loaded: &Loaded, cluster: &Cluster, file: SourceId) -> Diagnostics {
     let mut findings = Diagnostics::new();
-    for item in security_items(cluster).into_iter().chain(operation_items(loaded, cluster)) {
+    let items = security_items(cluster).into_iter().chain(password_items(cluster));
+    for item in items.chain(operation_items(loaded, cluster)) {
         if !item.is_met {
             let error = Diagnostic::error(item.code, item.problem).at(locate(loaded, item.field, file));
             findings.push(error.path(item.field).help(item.fix));
@@ -62,13 +31,6 @@ fn check_cluster(loaded: &Loaded, cluster: &Cluster, file: SourceId) -> Diagnost
         findings.push(finding.at(location));
     }
     findings
-}
-
-/// Returns the key of the field or of its nearest section, or else the first key, where `rmq:ignore` can stand.
-fn locate(loaded: &Loaded, field: &str, file: SourceId) -> Location {
-    let key = loaded.key_location(field).filter(|location| Some(*location) != loaded.tree.location);
-    let first_key = || loaded.tree.as_mapping()?.iter().next()?.key_location;
-    key.or_else(first_key).or(loaded.tree.location).unwrap_or(Location { source: file, span: Span::new(0, 0) })
 }
 
 fn security_items(cluster: &Cluster) -> [Item; 5] {
@@ -110,6 +72,45 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             fix: "enable ACL or the Dashboard's login, or set `console.enabled: false`; see docs/console.md",
         },
     ]
+}
+
+fn password_items(cluster: &Cluster) -> [Item; 4] {
+    let shares_secret =
+        cluster.acl.as_ref().is_some_and(|acl| acl.users.iter().any(|user| user.secret == acl.admin_secret));
+    [
+        Item {
+            is_met: !shares_secret,
+            code: code::PRODUCTION_SHARED_CREDENTIALS,
+            field: "acl.users",
+            problem: "an application has the administrator's password, because its user has the same Secret",
+            fix: "give each user a Secret other than `acl.adminSecret`",
+        },
+        Item {
+            is_met: cluster.console.as_ref().is_none_or(is_served_with_tls),
+            code: code::PRODUCTION_WITHOUT_TLS,
+            field: "console",
+            problem: "RocketMQ Dashboard is exposed without TLS: its passwords can be read on the network",
+            fix: "use an Ingress with `tlsSecret`, a Gateway on port 443, or `kubectl port-forward`",
+        },
+        Item {
+            is_met: cluster.proxy_publications().iter().all(Publication::uses_tls),
+            code: code::PRODUCTION_WITHOUT_TLS,
+            field: "proxy.gateway",
+            problem: "the proxies' Gateway has no TLS: messages can be read on the network",
+            fix: "use a listener on port 443",
+        },
+        Item {
+            is_met: cluster.brokers.config_secret.is_empty(),
+            code: code::PRODUCTION_UNKNOWN_OVERRIDE,
+            field: "broker.configSecret",
+            problem: "`broker.configSecret` can override the access control, and its content is unknown",
+            fix: "check that it sets no `authentication…` or `authorization…` key, and add an `rmq:ignore` comment",
+        },
+    ]
+}
+
+fn is_served_with_tls(console: &Console) -> bool {
+    *console.service == ServiceType::ClusterIp && console.publications().iter().all(Publication::uses_tls)
 }
 
 fn operation_items(loaded: &Loaded, cluster: &Cluster) -> [Item; 3] {

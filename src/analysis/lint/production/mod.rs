@@ -1,0 +1,77 @@
+//! The production gate, `rmq lint --production`. It checks choices that are valid for other clusters.
+//!
+//! - `checklist` checks the values that enable each protection.
+//! - `objects` checks that the protections are in effect in the final objects. It compares those with the reference:
+//!   the objects of the same values without any override.
+//! - `settings` finds the overridden settings, and `pod` checks privileges and credentials.
+//!
+//! **Invariant:** an override of a protection is a finding, also if its effect is unknown.
+
+mod checklist;
+mod objects;
+mod pod;
+mod settings;
+
+use super::code_sets::PRODUCTION_BLOCKERS;
+use super::rules::{heap_above_request, open_node_port};
+use crate::cluster::{self, RequestedRelease};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, code};
+use crate::values::{self, Input, Loaded, resource};
+
+/// Returns true if `rmq lint --production` can report this code where plain `rmq lint` does not.
+pub(super) fn has_code(code: Code) -> bool {
+    (code::PRODUCTION_WITHOUT_ACL.number..=code::PRODUCTION_UNKNOWN_OVERRIDE.number).contains(&code.number)
+        || code == heap_above_request::CODE
+}
+
+/// Adds the gate's findings for each values file and each `RocketMQCluster` in `files`. Raises the warnings about lost
+/// messages and open access to errors.
+#[cfg_attr(not(feature = "cli"), expect(dead_code, reason = "only the command line has the gate"))]
+pub(crate) fn check(sources: &Sources, files: &[SourceId], findings: &mut Diagnostics) {
+    let mut failures = Diagnostics::new();
+    let mut is_checked = false;
+    for file in files {
+        let mut inputs: Vec<Input> =
+            resource::candidate_documents(sources, *file).iter().map(resource::document_input).collect();
+        if inputs.is_empty() {
+            inputs.push(Input::File(*file));
+        }
+        for input in inputs {
+            // The other checks report invalid values.
+            let Some(loaded) = values::load(sources, &[input]).value else { continue };
+            if let Some(cluster) = cluster::resolve(&loaded, &RequestedRelease::default()).value {
+                is_checked = true;
+                failures.extend(checklist::check(&loaded, &cluster, *file));
+                failures.extend(objects::check(&loaded, &cluster, *file));
+            }
+        }
+    }
+    if !is_checked && !findings.has_errors() {
+        let error = Diagnostic::error(code::OUTCOME_UNKNOWN, "`--production` found no values to check");
+        failures.push(error.help("pass the values file or the `RocketMQCluster`, not the rendered manifests"));
+    }
+
+    findings.retain(|finding| finding.code != heap_above_request::CODE);
+    *findings = findings.iter().map(raise_blocker).collect();
+    findings.extend(failures);
+}
+
+fn raise_blocker(finding: &Diagnostic) -> Diagnostic {
+    // A label or a permission without a value grants more access than it seems to.
+    let is_about_access =
+        finding.path.as_deref().is_some_and(|path| path.starts_with("networkPolicy.") || path.starts_with("acl."));
+    let is_blocker =
+        PRODUCTION_BLOCKERS.contains(&finding.code) || (finding.code == code::CONTRADICTION && is_about_access);
+    if (is_blocker && finding.severity == Severity::Warning) || finding.code == open_node_port::CODE {
+        return Diagnostic { severity: Severity::Error, ..finding.clone() };
+    }
+    finding.clone()
+}
+
+/// Returns the key of the field or of its nearest section, or else the first key, where `rmq:ignore` can stand.
+fn locate(loaded: &Loaded, field: &str, file: SourceId) -> Location {
+    let key = loaded.key_location(field).filter(|location| Some(*location) != loaded.tree.location);
+    let first_key = || loaded.tree.as_mapping()?.iter().next()?.key_location;
+    key.or_else(first_key).or(loaded.tree.location).unwrap_or(Location { source: file, span: Span::new(0, 0) })
+}

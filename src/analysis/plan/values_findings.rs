@@ -1,0 +1,42 @@
+//! Reports the new findings that only the values show, because the manifests do not say what the user intends.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::Severity;
+use super::collector::{EffectCollector, Rank};
+use super::comparison::Comparison;
+use super::findings::Finding;
+use super::verdict::unknown;
+use crate::diagnostic::{self, Diagnostic, Diagnostics, Message, msg};
+
+/// The code, the field and the message template of a finding.
+type Key<'a> = (u16, Option<&'a str>, Option<&'a str>);
+
+fn key(finding: &Diagnostic) -> Key<'_> {
+    (finding.code.number, finding.path.as_deref(), finding.said.first().map(Message::template))
+}
+
+pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    let Some(new) = &comparison.new.values_findings else { return };
+    let old: BTreeSet<Key<'_>> = comparison.old.values_findings.iter().flat_map(Diagnostics::iter).map(key).collect();
+    // The `outcome` module compares the findings that the manifests show.
+    let in_manifests: BTreeSet<u16> =
+        comparison.new.analysis.findings.iter().map(|finding| finding.code.number).collect();
+
+    for warning in new.iter().filter(|finding| finding.severity == diagnostic::Severity::Warning) {
+        let Some(message) = warning.said.first() else { continue };
+        if old.contains(&key(warning)) || in_manifests.contains(&warning.code.number) {
+            continue;
+        }
+
+        let finding = Finding { code: warning.code, is_error: false, message: Arc::new(message.clone()), object: None };
+        if comparison.old.values_findings.is_some() {
+            collector.add(Rank::Regression, "", finding.to_effect(false));
+        } else if collector.has_differences() && finding.severity(false) >= Severity::Stop {
+            let reason =
+                msg!("only the old values can show whether this warning is new: {}: {}", warning.code, message);
+            collector.record("", String::new(), unknown(reason));
+        }
+    }
+}
