@@ -222,11 +222,33 @@ fn links_to_headings_resolve() {
 }
 
 #[test]
-fn the_readme_links_to_every_page() {
+fn the_index_links_to_every_page() {
+    let docs = project_root().join("docs");
     let linked: Vec<PathBuf> =
-        linked_files(&read(&project_root().join("README.md"))).iter().map(|link| project_root().join(link)).collect();
-    for page in ["docs", "docs/guides"].map(pages_in).concat() {
-        assert!(linked.contains(&page), "README.md has no link to {}", page.display());
+        linked_files(&read(&docs.join("README.md"))).iter().map(|link| docs.join(link)).collect();
+    for page in ["docs", "docs/guides", "docs/contributing"].map(pages_in).concat() {
+        // Only the upgrade guide links to the page for earlier builds.
+        let is_listed = !page.ends_with("README.md") && !page.ends_with("earlier-builds.md");
+        assert_eq!(linked.contains(&page), is_listed, "{}", page.display());
+    }
+}
+
+#[test]
+fn the_readme_shows_real_pods_and_a_real_finding() {
+    for readme in ["README.md", "README.zh-CN.md"] {
+        let blocks = parse_page(&read(&project_root().join(readme))).blocks;
+        let values = blocks[1].1.join("\n");
+        let printed = run_with_file("values.yaml", &values, &["render", "-f", "values.yaml", "-o", "json"]);
+        let list: serde_json::Value = serde_json::from_str(&printed).unwrap();
+        let workloads = list["items"].as_array().unwrap().iter().filter(|item| item["spec"]["replicas"].is_number());
+        let pods: Vec<String> = workloads
+            .map(|item| format!("{} × {}", item["spec"]["replicas"], item["metadata"]["name"].as_str().unwrap()))
+            .collect();
+        assert_eq!(blocks[2].1.join(" ").split_whitespace().collect::<Vec<_>>().join(" "), pods.join(" "));
+
+        let render = support::Invocation::new(env!("CARGO_BIN_EXE_rmq"), ["render", "-f", "-"]);
+        let error = render.stdin(values.replace("flushDiskType", "flushDiskTyp")).run().stderr;
+        assert!(blocks[3].1.iter().all(|line| error.contains(line.trim())), "{error}");
     }
 }
 

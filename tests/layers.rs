@@ -187,10 +187,14 @@ fn crates_match_the_dependency_table() {
 #[test]
 fn npm_packages_match_the_dependency_table() {
     let listed: BTreeSet<String> = architecture_table("npm").iter().flat_map(|row| backticked_names(&row[0])).collect();
-    let manifest: serde_json::Value = serde_json::from_str(&read("www/package.json")).unwrap();
-    let packages = |kind: &str| manifest[kind].as_object().unwrap().keys().cloned().collect::<Vec<_>>();
-    let used: BTreeSet<String> = ["dependencies", "devDependencies"].into_iter().flat_map(packages).collect();
-    assert_eq!(used, listed, "left: www/package.json, right: docs/ARCHITECTURE.md");
+    let mut used = BTreeSet::new();
+    for path in ["www/package.json", "www/manual/package.json"] {
+        let manifest: serde_json::Value = serde_json::from_str(&read(path)).unwrap();
+        for packages in ["dependencies", "devDependencies"].iter().filter_map(|kind| manifest[kind].as_object()) {
+            used.extend(packages.keys().cloned());
+        }
+    }
+    assert_eq!(used, listed, "left: package.json files, right: docs/ARCHITECTURE.md");
 }
 
 /// Returns the crate names in all `[*dependencies]` sections of a Cargo.toml.
@@ -224,8 +228,7 @@ fn only_the_helm_plugin_depends_on_the_cli_crates() {
         (&["--package", "rmq-web"], false),
         (&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], true),
     ] {
-        // Skip the test if cargo cannot list the dependencies offline.
-        let Some(crates) = dependency_tree(arguments) else { return };
+        let crates = dependency_tree(arguments);
         assert!(crates.contains("minijinja"), "{crates:?}");
         assert!(!crates.contains("k8s-openapi"), "k8s-openapi must not be a dependency: use src/k8s/schema");
         let has_cli_crate = crates.iter().any(|name| name.starts_with("clap") || name == "annotate-snippets");
@@ -233,18 +236,14 @@ fn only_the_helm_plugin_depends_on_the_cli_crates() {
     }
 }
 
-/// Returns a package's dependencies, or `None` if cargo would have to download some first.
-fn dependency_tree(arguments: &[&str]) -> Option<BTreeSet<String>> {
+fn dependency_tree(arguments: &[&str]) -> BTreeSet<String> {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["tree", "--frozen", "--edges", "normal", "--prefix", "none"]);
+    cargo.args(["tree", "--locked", "--edges", "normal", "--prefix", "none"]);
     let output = cargo.args(arguments).current_dir(project_root()).output().unwrap();
     let error = String::from_utf8_lossy(&output.stderr);
-    if !output.status.success() && error.contains("--frozen") {
-        return None;
-    }
     assert!(output.status.success(), "{error}");
     let tree = String::from_utf8_lossy(&output.stdout);
-    Some(tree.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).collect())
+    tree.lines().filter_map(|line| line.split(' ').next()).map(str::to_owned).collect()
 }
 
 #[test]

@@ -16,18 +16,26 @@ concurrency:
 
 jobs:
   proof:
+    strategy:
+      fail-fast: false
+      matrix:
+        task: [test, prove]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
         persist-credentials: false
-    - name: Install micromamba
-      run: |
-        "$CONDA/bin/conda" create -y -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge micromamba
-        sudo ln -s "$RUNNER_TEMP/tools/bin/micromamba" /usr/local/bin/
-    # The clusters of the tests have networks of their own, and those need root.
-    - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run
+    - uses: ./.github/actions/tools
+      with:
+        cache: ${{ matrix.task }}
+    - if: matrix.task == 'test'
+      run: cargo test --locked --no-fail-fast
+    # The test clusters need root for their network namespaces.
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true cargo xtask ${{ matrix.task }}
+    - name: Let the cache step read what root has written
+      if: always()
+      run: df -h . && sudo chown -R "$USER" ~/.cache
 
   systems:
     strategy:
@@ -40,7 +48,7 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
         persist-credentials: false
-    - run: cargo test --locked
+    - run: cargo test --locked --no-fail-fast
 
   # The only job with the official images: the quick start, a failover on three nodes, and the Dashboard.
   kind:
@@ -53,6 +61,7 @@ jobs:
     - run: cargo build --locked && echo "$PWD/target/debug" >> "$GITHUB_PATH"
     - run: kind create cluster --config .github/kind/cluster.yaml --wait 3m
     - name: Quick start
+      timeout-minutes: 10
       shell: bash
       run: |
         rmq render -f examples/laptop.yaml | kubectl apply --server-side -f -

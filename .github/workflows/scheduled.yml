@@ -1,4 +1,4 @@
-# The checks that are too slow for every push, and the audits of dependencies. A release requires them.
+# The checks that are too slow for every push, and the audits of dependencies. A release requires all but `budgets`.
 name: scheduled
 
 on:
@@ -32,11 +32,10 @@ jobs:
         - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak
         - e2e endurance
-        - e2e agent-cost recovery-cost
-        - e2e gaps-beside-stock acl-throughput forwarding-idle status-scale
+        - e2e gaps-beside-stock forwarding-idle status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
-        - prove page page-applied page-firefox
+        - prove page page-applied
         - prove parity-dist page-dist helm-plugins-dist releases
     runs-on: ubuntu-24.04
     timeout-minutes: 240
@@ -44,11 +43,9 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
         persist-credentials: false
-    - name: Install micromamba
-      run: |
-        "$CONDA/bin/conda" create -y -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge micromamba
-        sudo ln -s "$RUNNER_TEMP/tools/bin/micromamba" /usr/local/bin/
-    - run: sudo ln -s "$(command -v firefox)" /usr/local/bin/firefox-esr
+    - uses: ./.github/actions/tools
+      with:
+        cache: prove
     # The test clusters need root for their network namespaces.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true cargo xtask ${{ matrix.task }}
     - if: failure()
@@ -57,6 +54,47 @@ jobs:
         name: logs-${{ strategy.job-index }}
         path: target/e2e
         if-no-files-found: ignore
+    - name: Let the cache step read what root has written
+      if: always()
+      run: df -h . && sudo chown -R "$USER" ~/.cache
+
+  # Shared runners are too noisy to decide a performance budget, so a miss is only reported.
+  budgets:
+    strategy:
+      fail-fast: false
+      matrix:
+        task:
+        - e2e agent-cost
+        - e2e recovery-cost acl-throughput
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    continue-on-error: true
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - uses: ./.github/actions/tools
+      with:
+        cache: prove
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true cargo xtask ${{ matrix.task }}
+    - name: Let the cache step read what root has written
+      if: always()
+      run: df -h . && sudo chown -R "$USER" ~/.cache
+
+  # Firefox refuses to run as root with the runner's home directory.
+  firefox:
+    strategy:
+      matrix:
+        task:
+        - prove page-firefox
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - run: sudo ln -s "$(command -v firefox)" /usr/local/bin/firefox-esr
+    - run: CI=true cargo xtask ${{ matrix.task }}
 
   audit:
     runs-on: ubuntu-24.04

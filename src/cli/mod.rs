@@ -8,6 +8,7 @@ mod commands;
 mod emit;
 mod io;
 mod language;
+mod links;
 mod pages;
 
 use std::ffi::OsString;

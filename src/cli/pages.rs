@@ -38,9 +38,7 @@ pub(crate) fn runbook(alert: &str, language: Language) -> Option<String> {
         sections.filter_map(|section| section.split_once('\n')).find(|(title, _)| title.eq_ignore_ascii_case(alert))?;
     let steps = rest.split("\n## ").next()?.trim();
     let steps: Vec<&str> = steps.lines().filter(|line| !line.starts_with("<!--")).collect();
-    let text = format!("{title}\n\n{conventions}\n\n{}\n", steps.join("\n"));
-    // A link is relative to the page, which a reader at a terminal does not see.
-    Some(text.replace("](", language.pick("](docs/", "](docs/zh/")))
+    Some(format!("{title}\n\n{conventions}\n\n{}\n", steps.join("\n")))
 }
 
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.

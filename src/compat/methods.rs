@@ -129,12 +129,26 @@ impl Model {
     pub fn unseen(&self) -> Vec<String> {
         self.unchecked_configs()
     }
+
+    pub fn unchecked_configs(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for brokers in &self.brokers {
+            if let (Err(reason), _) | (_, Err(reason)) = (&brokers.config, &brokers.keys) {
+                lines.push(format!("{}: {}", brokers.label, reason));
+            }
+        }
+        lines
+    }
 }
 
 #[doc(hidden)]
 impl ModelSource {
     pub fn words(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
         self.select_text(values, manifests)
+    }
+
+    pub fn select_text(self, for_values: impl Into<String>, for_manifests: impl Into<String>) -> String {
+        if self == Self::Values { for_values.into() } else { for_manifests.into() }
     }
 }
 

@@ -28,6 +28,16 @@ pub(crate) mod clients_hosts {
     pub use crate::clients::hosts::{remove as take_out, upsert as put};
 }
 
+pub(crate) mod diagnostic_source {
+    /// Returns the indexes that would sort `keys` (a stable argsort).
+    pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
+        let keys: Vec<[usize; 3]> = keys.collect();
+        let mut indexes: Vec<usize> = (0..keys.len()).collect();
+        indexes.sort_by_key(|index| keys[*index]);
+        indexes
+    }
+}
+
 pub(crate) mod cluster {
     pub use super::root::foreign as recognise;
     pub use crate::cluster::ExternalAddress as Entrance;

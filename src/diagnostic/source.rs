@@ -45,13 +45,9 @@ pub struct Location {
     pub span: Span,
 }
 
-/// Returns the indexes that would sort `keys` (a stable argsort).
-pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
-    let keys: Vec<[usize; 3]> = keys.collect();
-    let mut indexes: Vec<usize> = (0..keys.len()).collect();
-    indexes.sort_by_key(|index| keys[*index]);
-    indexes
-}
+#[cfg(not(test))]
+#[doc(hidden)]
+pub use crate::compat::diagnostic_source::*;
 
 /// A 1-based line and column. The column counts characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

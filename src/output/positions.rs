@@ -1,7 +1,7 @@
 //! Computes the lines and columns of many diagnostics in one pass over each source.
 
 use crate::diagnostic::Diagnostics;
-use crate::diagnostic::source::{Location, Position, Sources, sorted_indexes};
+use crate::diagnostic::source::{Location, Position, Sources};
 
 /// The positions of all locations in a list of diagnostics.
 pub(super) struct Positions<'a> {
@@ -14,15 +14,15 @@ impl<'a> Positions<'a> {
     /// Computes the position of every primary and label location. The locations are visited in source order, so each
     /// position is counted from the previous one.
     pub(super) fn new(sources: &'a Sources, diagnostics: &Diagnostics) -> Self {
-        let all: Vec<Location> = diagnostics
+        let mut all: Vec<Location> = diagnostics
             .iter()
             .flat_map(|diagnostic| {
                 diagnostic.location.into_iter().chain(diagnostic.labels.iter().map(|label| label.location))
             })
             .collect();
         let mut resolved: Vec<(Location, Position)> = Vec::with_capacity(all.len());
-        let source_order = sorted_indexes(all.iter().map(|location| sort_key(*location)));
-        for location in source_order.into_iter().filter_map(|index| all.get(index)) {
+        all.sort_by_key(|location| sort_key(*location));
+        for location in &all {
             let text = sources.text(location.source);
             let offset = |location: &Location| text.floor_char_boundary(location.span.range().start);
             let previous = resolved.last().filter(|(previous, _)| previous.source == location.source);
@@ -55,9 +55,9 @@ impl<'a> Positions<'a> {
     }
 }
 
-/// Orders locations by source, then by start offset. The zero pads the key to the length that `sorted_indexes` takes.
-fn sort_key(location: Location) -> [usize; 3] {
-    [location.source.index(), location.span.range().start, 0]
+/// Orders locations by source, then by start offset.
+fn sort_key(location: Location) -> (usize, usize) {
+    (location.source.index(), location.span.range().start)
 }
 
 #[cfg(test)]

@@ -24,8 +24,10 @@ pub use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::digest;
 use environment::Templates;
+#[cfg(feature = "cli")]
+pub(crate) use objects::BuildContext;
 use objects::Object;
-pub(crate) use objects::{BuildContext, generated_heap_mib};
+pub(crate) use objects::generated_heap_mib;
 pub use objects::{UID, deadline};
 
 #[cfg(not(test))]

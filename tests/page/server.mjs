@@ -7,6 +7,7 @@ const TYPES = {
   ".css": "text/css",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript",
+  ".svg": "image/svg+xml",
   ".wasm": "application/wasm",
 };
 
@@ -18,7 +19,7 @@ export async function serve(directory, override = () => null, headers = {}) {
     requests.push(pathname);
     const replacement = await override(pathname);
     try {
-      const name = normalize(pathname === "/" ? "/index.html" : decodeURIComponent(pathname));
+      const name = normalize(decodeURIComponent(pathname).replace(/\/$/, "/index.html"));
       const body = replacement?.body ?? (await readFile(join(directory, name)));
       response.writeHead(replacement?.status ?? 200, { "content-type": TYPES[extname(name)] ?? "text/plain", "cache-control": "no-store", ...headers });
       response.end(body);

@@ -136,9 +136,9 @@ fn moving_the_jars_into_the_image_and_upgrading_them_only_restarts() {
     assert_only_restarts(&assess(&mounted, &in_image));
     assert_only_restarts(&assess(&in_image, &mounted));
 
-    let variable = "name: RMQ_AGENT_VERSION\n              value: ";
     let current = render(&in_image);
-    let (_, rest) = current.split_once(variable).unwrap();
+    let (_, rest) = current.split_once("name: RMQ_AGENT_VERSION").unwrap();
+    let (_, rest) = rest.split_once("value: ").unwrap();
     let earlier = apply_replacements(&current, &[(rest.lines().next().unwrap(), "earlier"), ("-topics-", "-topics-1")]);
     assert_only_restarts(&assess(&earlier.replace("5.5.0-rmq-1", "5.5.0-rmq-0"), &current));
 

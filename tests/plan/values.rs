@@ -16,12 +16,7 @@ fn changes_match_the_case_file() {
     let file = read(CHANGES_PATH);
     let mut cases = file.split("\n== ");
     let mut regenerated = cases.next().unwrap().to_owned();
-    let sampled = support::sweep::sample(cases.clone());
     for case in cases {
-        if !sampled.contains(&case) {
-            regenerated.extend(["\n== ", case]);
-            continue;
-        }
         let mut lines = case.lines();
         let title = lines.next().unwrap();
         let old = lines.next().unwrap().strip_prefix("- ").unwrap();

@@ -86,8 +86,8 @@ fn the_script_contains_the_jar() {
 
 #[test]
 fn every_check_is_explained_in_both_languages() {
-    for number in 801..=816 {
-        let code = format!("RMQ{number}");
+    for check in crate::assess(&crate::healthy()).checks {
+        let code = check.code.to_string();
         for (locale, heading) in [("C", "\n## Fix\n"), ("zh_CN.UTF-8", "\n## 解决办法\n")] {
             let page = rmq(&["explain", &code]).env("LC_ALL", locale).run().success();
             assert!(page.starts_with(&format!("# {code} ")) && page.contains(heading), "{page}");

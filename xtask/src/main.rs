@@ -46,6 +46,7 @@ fn run(args: &[String]) -> anyhow::Result<()> {
         "test" => test::run_test_suite(rest),
         "prove" => test::run_prove_suite(rest),
         "web" => web::run(rest),
+        "manual" => web::manual::run(rest),
         "dist" => dist::run(rest),
         "release" => dist::release::run(rest),
         "launcher" => build_launcher(rest),

@@ -4,7 +4,7 @@ use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, string_arg, string_args};
 use crate::cli::emit::Session;
-use crate::cli::{client_errors, io, pages};
+use crate::cli::{client_errors, io, links, pages};
 
 use crate::analysis::lint;
 use crate::cli::language::label;
@@ -55,7 +55,7 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
         // A first word such as `java.lang.Exception:` starts a client error, and is not a file name.
         [file, key] if file.contains('.') && !file.ends_with(':') => parse_config_file_name(file)
             .and_then(|file| explain_key(&[file], key, parse_version_flag(matches)?, language)),
-        [name] => match pages::documentation(name, language).or_else(|| pages::runbook(name, language)) {
+        [name] => match find_page(name, language) {
             Some(page) => Ok(page),
             // Text with spaces, or such as `CODE: 14`, cannot be a config key.
             None if key_name(name).contains(' ') || key_name(name).eq_ignore_ascii_case("code") => {
@@ -68,9 +68,16 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     match text {
         Ok(text) => io::write_stdout(&text),
         Err(error) => match client_errors::section(&arguments.join(" "), language) {
-            Some(section) => io::write_stdout(&section),
+            Some(section) => io::write_stdout(&links::for_terminal(&section, "client-errors.md", language)),
             None => Err(error),
         },
+    }
+}
+
+fn find_page(name: &str, language: Language) -> Option<String> {
+    match pages::documentation(name, language) {
+        Some(page) => Some(links::for_terminal(&page, "rules/README.md", language)),
+        None => Some(links::for_terminal(&pages::runbook(name, language)?, "metrics.md", language)),
     }
 }
 

@@ -27,10 +27,13 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (runtime, runtime_label) =
         if cfg!(target_family = "wasm") { ("webassembly", "WebAssembly") } else { ("native", "native") };
     let rocketmq = Table::all().map(|table| table.version().to_string()).collect();
-    let info = VersionInfo { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
+    let info = VersionInfo { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime, commit: option_env!("RMQ_COMMIT") };
+    let commit_line = info.commit.map(|commit| format!("Commit: {commit}\n")).unwrap_or_default();
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => json::document(&info),
-        _ => format!("rmq {}\nRocketMQ {}\nRuntime: {runtime_label}\n", info.rmq, info.rocketmq.join(", ")),
+        _ => {
+            format!("rmq {}\nRocketMQ {}\nRuntime: {runtime_label}\n{commit_line}", info.rmq, info.rocketmq.join(", "))
+        }
     })
 }
 
@@ -40,4 +43,7 @@ struct VersionInfo {
     rmq: &'static str,
     rocketmq: Vec<String>,
     runtime: &'static str,
+    /// The release workflow sets `RMQ_COMMIT` for the build.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    commit: Option<&'static str>,
 }

@@ -48,18 +48,6 @@ pub struct Model {
     pub log_volumes: Vec<Fact<u64>>,
 }
 
-impl Model {
-    /// Lists the sets of brokers whose config keys could not be checked. Each entry has the form `label: reason`.
-    pub fn unchecked_configs(&self) -> Vec<String> {
-        // The check needs both the config and the RocketMQ version's key list. An `Err` says why one is unknown.
-        let describe_if_unchecked = |brokers: &Brokers| match (&brokers.config, &brokers.keys) {
-            (Err(reason), _) | (_, Err(reason)) => Some(format!("{}: {}", brokers.label, reason)),
-            (Ok(_), Ok(_)) => None,
-        };
-        self.brokers.iter().filter_map(describe_if_unchecked).collect()
-    }
-}
-
 /// The kind of input that describes a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ModelSource {
@@ -70,11 +58,6 @@ pub enum ModelSource {
 }
 
 impl ModelSource {
-    /// Returns `for_values` or `for_manifests`, depending on the input kind. The two kinds name settings differently.
-    pub fn select_text(self, for_values: impl Into<String>, for_manifests: impl Into<String>) -> String {
-        if self == Self::Values { for_values.into() } else { for_manifests.into() }
-    }
-
     /// Returns `for_values` if the model was built from values, and `for_manifests` otherwise.
     pub(crate) fn select_message(self, for_values: impl Into<Message>, for_manifests: impl Into<Message>) -> Message {
         if self == Self::Values { for_values.into() } else { for_manifests.into() }

@@ -87,6 +87,15 @@ impl<'a> ResolveInput<'a> {
 
     /// Returns the YAML node at a dot-separated path in the values, if there is one.
     fn yaml_node_at(&self, field: &str) -> Option<&'a Node> {
+        debug_assert!(
+            values::schema::find_path(values::ROOT, &field.split('.').collect::<Vec<_>>()).is_some(),
+            "the values have no field `{field}`"
+        );
+        self.yaml_node_if_declared(field)
+    }
+
+    /// Like `yaml_node_at`, for a field that only some components have.
+    fn yaml_node_if_declared(&self, field: &str) -> Option<&'a Node> {
         self.loaded.tree.get_path(&field.split('.').collect::<Vec<_>>())
     }
 }

@@ -24,7 +24,9 @@ pub(super) fn with_inherited(input: &ResolveInput<'_>, section: &str, own: &Work
         if let Some(value) = input.yaml_node_at(top_level_key) {
             merged.insert(entry(value));
         }
-        if let Some(value) = input.yaml_node_at(&format!("{section}.{key}")).filter(|node| node.value != Value::Null) {
+        if let Some(value) =
+            input.yaml_node_if_declared(&format!("{section}.{key}")).filter(|node| node.value != Value::Null)
+        {
             overlay.insert(entry(value));
         }
     }
@@ -46,7 +48,7 @@ pub(super) fn restore_locations(input: &ResolveInput<'_>, section: &str, workloa
         fragments.push(("probes.readiness".to_owned(), readiness));
     }
     for (key, fragment) in fragments {
-        restore_location(fragment, input.yaml_node_at(&format!("{section}.{key}")));
+        restore_location(fragment, input.yaml_node_if_declared(&format!("{section}.{key}")));
     }
 
     for (key, list) in [
@@ -58,8 +60,8 @@ pub(super) fn restore_locations(input: &ResolveInput<'_>, section: &str, workloa
         ("initContainers", &mut workload.init_containers),
         ("sidecars", &mut workload.sidecars),
     ] {
-        let own = input.yaml_node_at(&format!("{section}.{key}")).and_then(Node::as_sequence);
-        let written = own.or_else(|| input.yaml_node_at(key)?.as_sequence()).unwrap_or_default();
+        let own = input.yaml_node_if_declared(&format!("{section}.{key}")).and_then(Node::as_sequence);
+        let written = own.or_else(|| input.yaml_node_if_declared(key)?.as_sequence()).unwrap_or_default();
         for (index, item) in list.iter_mut().enumerate() {
             restore_location(item, written.get(index));
         }
@@ -89,7 +91,7 @@ pub(super) fn check_sync_waves(input: &ResolveInput<'_>, cluster: &Cluster, diag
 
 pub(super) fn gateway(input: &ResolveInput<'_>, role: Role) -> Option<Fact<Gateway>> {
     let field = format!("{}.gateway", role.section());
-    let gateway: Gateway = super::decode_section(&[GATEWAY_FIELDS], Some(input.yaml_node_at(&field)?));
+    let gateway: Gateway = super::decode_section(&[GATEWAY_FIELDS], Some(input.yaml_node_if_declared(&field)?));
     (!gateway.host.is_empty()).then(|| input.field_fact(&format!("{field}.host"), gateway))
 }
 
@@ -119,7 +121,7 @@ pub(super) fn mesh_requests(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<
         let (own, shared) =
             if labels.contains_key(key) { ("labels", "commonLabels") } else { ("podAnnotations", "podAnnotations") };
         let own_field = format!("{}.{own}", process.role.section());
-        let is_own = input.yaml_node_at(&own_field).is_some_and(|map| map.get(key).is_some());
+        let is_own = input.yaml_node_if_declared(&own_field).is_some_and(|map| map.get(key).is_some());
         let field = if is_own { &own_field } else { shared };
         if requests.iter().all(|request| request.field != field) {
             requests.push(input.multiline_fact(field, key));
@@ -146,7 +148,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
 
 fn check_gateway(input: &ResolveInput<'_>, role: Role, diagnostics: &mut Diagnostics) {
     let field = format!("{}.gateway", role.section());
-    let Some(node) = input.yaml_node_at(&field) else { return };
+    let Some(node) = input.yaml_node_if_declared(&field) else { return };
     let gateway: Gateway = super::decode_section(&[GATEWAY_FIELDS], Some(node));
     let missing = match (gateway.host.is_empty(), gateway.name.is_empty()) {
         (true, true) if gateway.create_route => return,

@@ -20,7 +20,7 @@ pub(super) fn check_empty_labels(input: &ResolveInput<'_>, diagnostics: &mut Dia
     let sections = Role::ALL.iter().map(|role| role.section()).chain(["aclSync"]);
     let of_components = sections.map(|section| format!("{section}.nodeSelector"));
     for field in of_components.chain(["nodeSelector", "broker.persistence.selector"].map(str::to_owned)) {
-        if let Some(selector) = input.yaml_node_at(&field) {
+        if let Some(selector) = input.yaml_node_if_declared(&field) {
             report_labels(&field, selector, Node::is_omitted, diagnostics);
         }
     }

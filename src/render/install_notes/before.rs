@@ -33,7 +33,9 @@ pub(super) fn prerequisite_steps(cluster: &Cluster) -> Vec<Step> {
 
 /// Helm creates the namespace itself, so its users need kubectl only to create Secrets in it first.
 pub(super) fn remove_unneeded_namespace_step(cluster: &Cluster, steps: &mut Vec<Step>) {
-    if !steps.iter().any(|step| step.text.contains("kubectl -n ")) {
+    let in_namespace =
+        [pull_secrets_step, acl_secrets_step, certificate_step, console_users_step, console_certificate_step];
+    if in_namespace.iter().all(|step| step(cluster).is_none()) {
         let namespace_step = namespace_step(cluster);
         steps.retain(|step| Some(step) != namespace_step.as_ref());
     }

@@ -5,6 +5,8 @@ mod acl_sync;
 mod agent;
 mod agent_image;
 mod brokers;
+#[cfg(feature = "cli")]
+mod build_context;
 mod console;
 mod controllers;
 mod coordinator;
@@ -46,7 +48,8 @@ use crate::yaml;
 pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
 pub(in crate::render) use acl_sync::TEMPLATE as ACL_SYNC_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
-pub(crate) use agent_image::BuildContext;
+#[cfg(feature = "cli")]
+pub(crate) use build_context::BuildContext;
 use metadata::{Metadata, pod_labels, string_map_subtree};
 pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};

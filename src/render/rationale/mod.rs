@@ -8,8 +8,9 @@ use std::sync::LazyLock;
 
 use serde::Serialize;
 
-use crate::diagnostic::source::{Sources, Span, sorted_indexes};
+use crate::diagnostic::source::{Sources, Span};
 use crate::embedded::embed;
+use crate::k8s::view::POD_SPEC_PATH;
 use crate::render::Rendered;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 
@@ -104,14 +105,19 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
         };
         range.map(|range| Annotation { range, reason })
     };
-    // Both the Service and the StatefulSet of DLedger brokers declare this port.
-    let is_raft = object.text.contains("name: raft\n");
+    let is_raft = has_raft_port(&tree);
     let reasons =
         entries_for(object.template).filter(|entry| is_raft || !entry.is_raft_only).map(|entry| &entry.reason);
-    let all: Vec<Annotation> = reasons.filter_map(locate).collect();
-    // `sorted_indexes` takes three-part sort keys. Only the start offset matters here.
-    let order = sorted_indexes(all.iter().map(|annotation| [annotation.range.start, 0, 0]));
-    order.into_iter().filter_map(|index| all.get(index).cloned()).collect()
+    let mut all: Vec<Annotation> = reasons.filter_map(locate).collect();
+    all.sort_by_key(|annotation| annotation.range.start);
+    all
+}
+
+/// Returns true for the Service and the StatefulSet of DLedger brokers.
+fn has_raft_port(object: &Node) -> bool {
+    let containers = object.get_path(&POD_SPEC_PATH).map(|pod| pod.items("containers")).unwrap_or_default();
+    let mut ports = object.get("spec").into_iter().chain(containers).flat_map(|owner| owner.items("ports"));
+    ports.any(|port| port.get("name").and_then(Node::as_str) == Some("raft"))
 }
 
 /// Returns the byte range of the key at the path `field`, such as `spec.ports[0].name`. For a list item, returns the

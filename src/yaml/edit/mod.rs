@@ -25,7 +25,7 @@ pub use change::Change;
 pub use diff::diff;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
-use crate::diagnostic::source::{Sources, Span, sorted_indexes};
+use crate::diagnostic::source::{Sources, Span};
 use crate::macros::string_enum;
 use insert::SpliceMode;
 use tree::SyntaxTree;
@@ -210,9 +210,9 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) ->
 
 /// Sorts edits by range. Of two insertions at the same offset, the one into the more deeply nested collection is first.
 fn sort_edits(edits_with_depth: &[(Edit, usize)]) -> Vec<Edit> {
-    let sort_keys = edits_with_depth.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
-    let sorted = sorted_indexes(sort_keys).into_iter().filter_map(|index| edits_with_depth.get(index));
-    sorted.map(|(edit, _depth)| edit.clone()).collect()
+    let mut sorted: Vec<&(Edit, usize)> = edits_with_depth.iter().collect();
+    sorted.sort_by_key(|((range, _), depth)| (range.start, range.end, std::cmp::Reverse(*depth)));
+    sorted.into_iter().map(|(edit, _depth)| edit.clone()).collect()
 }
 
 /// Returns true if two neighbouring edits replace the same text. Several insertions at one offset do not overlap.
@@ -237,11 +237,11 @@ fn common_byte_len(left: impl Iterator<Item = char>, right: impl Iterator<Item =
 
 /// Applies edits to a text in range order. Skips an edit that is out of bounds or overlaps an earlier one.
 pub fn apply(text: &str, edits: &[Edit]) -> String {
-    // Sort by range. `sorted_indexes` takes three sort keys; the third is unused.
-    let order = sorted_indexes(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
+    let mut sorted: Vec<&Edit> = edits.iter().collect();
+    sorted.sort_by_key(|(range, _)| (range.start, range.end));
+
     let mut out = String::with_capacity(text.len() + edits.iter().map(|(_, new)| new.len()).sum::<usize>());
     let mut offset = 0;
-    let sorted = order.into_iter().filter_map(|index| edits.get(index));
     for (range, new) in sorted {
         if range.end > text.len() {
             continue;

@@ -3,6 +3,7 @@ export const en = {
   title: "rmq: RocketMQ on Kubernetes",
   tagline: "The map updates as you answer. Everything runs in this browser; nothing is uploaded.",
   skip: "Skip to the result",
+  manual: "Manual",
   mode: "Mode",
   modeCluster: "Cluster",
   modePostRender: "Your manifests",

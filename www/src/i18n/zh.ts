@@ -5,6 +5,7 @@ export const zh: Record<keyof typeof en, string> = {
   title: "rmq：Kubernetes 上的 RocketMQ",
   tagline: "拓扑图随答案变化。一切都在浏览器中运行，数据不会上传。",
   skip: "跳到结果",
+  manual: "手册",
   mode: "模式",
   modeCluster: "集群",
   modePostRender: "已有的清单",

@@ -32,8 +32,14 @@ export function renderHeader(context: AppContext, props: HeaderProps, hasResult:
     h("h1", { class: "brand" }, icon("brand"), "rmq", h("span", { class: "visually-hidden" }, `: ${t("title")}`)),
     !context.isConnectionCardOnly && renderModeSwitch(store, t, props),
     hasResult && renderNameAndNamespace(store, t),
-    h("div", { class: "right" }, hasResult && shareButton, languageButton, themeButton),
+    h("div", { class: "right" }, renderManualLink(context), hasResult && shareButton, languageButton, themeButton),
     link.status);
+}
+
+/** The build of the manual adds its address to the page. */
+function renderManualLink({ language, t }: AppContext): HTMLElement | false {
+  const address = document.querySelector<HTMLMetaElement>('meta[name="rmq-manual"]')?.content;
+  return address !== undefined && h("a", { class: "manual", href: language === "zh" ? `${address}zh/` : address }, t("manual"));
 }
 
 /** Handles the "skip to the result" link. It only moves the focus, because the URL fragment holds the share link. */

@@ -5,6 +5,8 @@ pub mod chromium;
 mod namespaces;
 mod programs;
 mod real_nodes;
+#[cfg(test)]
+mod runners;
 mod rust;
 mod version;
 

@@ -3,7 +3,7 @@
 mod features;
 mod rust;
 mod scripts;
-mod steps;
+pub(crate) mod steps;
 mod summary;
 mod workflows;
 

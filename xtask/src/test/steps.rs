@@ -58,7 +58,7 @@ const CLIENT_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Jd
 /// The steps in execution order, fastest feedback first. To add a step, add a line.
 #[rustfmt::skip]
 pub const STEPS: &[Step] = &[
-    step("fmt", Test, "every file is formatted", RUST, rust::check_formatting),
+    step("fmt", Test, "every file is formatted", web::BUILD_PREREQUISITES, || rust::check_formatting().and_then(|()| npm::check_formatting())),
     step("codegen", Test, "the generated files are up to date", RUST, || codegen::run(&["--check".to_owned()])),
     step("rmq", ProveAll, "`cargo test` of rmq itself, with whole sweeps", RUST, rust::test_rmq_package),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
@@ -79,6 +79,7 @@ pub const STEPS: &[Step] = &[
     step("scripts", Prove, "the Python and Node.js test clients pass Ruff and ESLint", &[Python, Node, Npm], scripts::check),
     step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
+    step("manual", Prove, "the manual's site has no broken link, and its search and menus work in a browser", web::CHECK_PREREQUISITES, web::manual::check),
     step("page", ProveAll, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
     step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
     step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),

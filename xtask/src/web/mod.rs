@@ -1,6 +1,7 @@
 //! `cargo xtask web`: builds the web UI, as a static site and as a single HTML file.
 
 mod check;
+pub mod manual;
 mod serve;
 
 use std::path::{Path, PathBuf};
@@ -29,14 +30,12 @@ pub struct WebUiPaths {
     pub file: PathBuf,
 }
 
+pub const BUILD_PREREQUISITES: &[Prerequisite] =
+    &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm];
+
 /// Builds the web UI, or starts the development server.
 pub fn run(args: &[String]) -> Result<()> {
-    prerequisites::require(&[
-        Prerequisite::RustToolchain,
-        Prerequisite::CCompiler,
-        Prerequisite::Node,
-        Prerequisite::Npm,
-    ])?;
+    prerequisites::require(BUILD_PREREQUISITES)?;
     match args {
         [] => build(Profile::Dev).map(|paths| print_output_paths(&paths)),
         [flag] if flag == "dist" => build(Profile::Dist).map(|paths| print_output_paths(&paths)),
@@ -119,13 +118,13 @@ fn input_digest(profile: Profile, modules: &[Module]) -> Result<String> {
     Ok(format!("{:x?}\n", hash.finalize()))
 }
 
-/// Collects a directory's files recursively. Skips `node_modules`, because the lockfile determines its contents.
+/// Collects a directory's files recursively. Skips the manual, and `node_modules`, which the lockfile determines.
 fn collect_files(dir: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
     for entry in std::fs::read_dir(dir)? {
         let entry = entry?;
         if !entry.file_type()?.is_dir() {
             files.push(entry.path());
-        } else if entry.file_name() != "node_modules" {
+        } else if entry.file_name() != "node_modules" && entry.file_name() != "manual" {
             collect_files(&entry.path(), files)?;
         }
     }

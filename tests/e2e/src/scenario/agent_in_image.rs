@@ -53,7 +53,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut traffic = connect(&release, &guide)?.start_workload()?;
     traffic.await_acknowledgements()?;
     traffic.record_fault("kill -9 of the master")?;
-    faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
+    let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
+    faults::kill_and_await_restart(&release, &master)?;
     traffic.await_acknowledgements()?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 

@@ -172,8 +172,9 @@ fn neighbours<'a>(section: &'a Value, pointer: &str) -> Vec<&'a Value> {
 fn render(testbed: &Testbed, section: &Value) -> Result<Value> {
     let mut rmq = std::process::Command::new(&testbed.tools.rmq);
     rmq.args(["render", "-q", "-o", "json", "--only", "statefulset/rocketmq-broker", "--set-json"]);
-    let workload: Value = serde_json::from_slice(&capture_stdout(rmq.arg(format!("broker={section}")))?)?;
-    ensure!(manifest::is_broker_group(&workload), "rmq printed another object");
+    let list: Value = serde_json::from_slice(&capture_stdout(rmq.arg(format!("broker={section}")))?)?;
+    let workload = &list["items"][0];
+    ensure!(manifest::is_broker_group(workload), "rmq printed another object");
 
     let mut spec = workload["spec"]["template"]["spec"].clone();
     spec["volumes"].as_array_mut().context("no volumes")?.push(json!({"name": "store", "emptyDir": {}}));

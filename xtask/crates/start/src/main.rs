@@ -18,6 +18,7 @@ usage: cargo xtask TASK
   prove [--all] [STEP…]  runs the rest of the CI suite; --all adds the slow, exhaustive steps
   web [dist]             builds the web UI in target/page, as a site and as one file; dist optimises it
   web --serve [PORT]     starts the web UI's development server, with live reload
+  manual [--serve]       builds the manual's site in target/manual, beside the web UI, and serves it
   dist [--host]          builds the release in target/packages/dist; Linux builds for Linux and Windows,
                          or with --host only for this machine
   release DIR URL [KEY]  adds checksums and the krew manifest to DIR, which has all platforms' archives;

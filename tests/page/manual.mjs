@@ -1,0 +1,101 @@
+// Tests the manual's site in a browser: node manual.mjs CHROMIUM SITE SCREENSHOTS
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { launch, open } from "./browser.mjs";
+import { serve } from "./server.mjs";
+
+const [chromium, site, screenshots] = process.argv.slice(2);
+const PHONE = { viewport: { width: 375, height: 740 } };
+
+/** A language's directory, a query, and the page that must be among the first three results. */
+const SEARCHES = [
+  ["", "RMQ601", "rules/RMQ601.html"],
+  ["", "RMQ013", "rules/#rmq0xx"],
+  ["", "MQClientException: No route info of this topic: orders", "client-errors.html#code-17"],
+  ["", "StatusRuntimeException: UNIMPLEMENTED: HTTP status code 404", "client-errors.html#a-grpc-client"],
+  ["zh/", "RMQ601", "zh/rules/RMQ601.html"],
+  ["zh/", "死信", "zh/guides/tasks.html"],
+  ["zh/", "轮换证书", "zh/guides/renew.html"],
+];
+
+/** Checks every link of every page, and that no page refers to a resource on another host. */
+function checkLinks() {
+  const pages = new Map();
+  for (const name of readdirSync(site, { recursive: true }).filter((file) => file.endsWith(".html"))) {
+    pages.set(`/${name}`, readFileSync(join(site, name), "utf8"));
+  }
+  assert.ok(pages.size > 300, `only ${pages.size} pages`);
+
+  const broken = new Set();
+  for (const [path, html] of pages) {
+    assert.doesNotMatch(html, /<(script|link|img)[^>]+(src|href)="(https?:)?\/\//, path);
+    for (const [, href] of html.matchAll(/<a [^>]*?href="([^"]+)"/g)) {
+      const url = new URL(href, `file://${path}`);
+      if (url.protocol !== "file:" || href === "#VPContent") continue;
+      const target = pages.get(url.pathname.replace(/\/$/, "/index.html"));
+      const anchor = decodeURIComponent(url.hash.slice(1));
+      if (target === undefined || (anchor !== "" && !target.includes(`id="${anchor}"`))) broken.add(`${path}: ${href}`);
+    }
+  }
+  assert.deepEqual([...broken], []);
+}
+
+async function checkSearch(page, root) {
+  for (const [language, query, expected] of SEARCHES) {
+    await page.goto(`${root}${language}`, { waitUntil: "networkidle" });
+    await page.click("#local-search button");
+    await page.fill("#localsearch-input", query);
+    await page.waitForSelector(".results a.result");
+    const links = await page.$$eval(".results a.result", (all) => all.slice(0, 3).map((link) => link.href));
+    assert.ok(
+      links.some((link) => link.startsWith(`${root}${expected}`)),
+      `${query}: ${links}`,
+    );
+    await page.screenshot({ path: join(screenshots, "search.png") });
+    await page.fill("#localsearch-input", "");
+  }
+}
+
+async function checkNavigation(page, root) {
+  await page.goto(root, { waitUntil: "networkidle" });
+  await page.click(".VPSidebar >> text=Something is wrong >> nth=-1");
+  await page.waitForURL("**/troubleshooting.html");
+  await page.hover(".VPNavBarTranslations button");
+  await page.screenshot({ path: join(screenshots, "desktop.png") });
+  await page.click(".VPNavBarTranslations >> text=中文");
+  await page.waitForURL("**/zh/troubleshooting.html");
+
+  await page.click(".VPNavBarMenu >> text=Web UI");
+  await page.waitForSelector("footer.strip .counts *");
+  await page.screenshot({ path: join(screenshots, "web-ui.png"), caret: "initial" });
+  await page.click("header.top >> text=Manual");
+  await page.waitForSelector(".VPSidebar");
+}
+
+async function checkPhone(page, root) {
+  for (const name of ["values.html", "client-errors.html", "zh/getting-started.html"]) {
+    await page.goto(`${root}${name}`, { waitUntil: "networkidle" });
+    assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
+  }
+  await page.screenshot({ path: join(screenshots, "phone.png") });
+  await page.click(".VPLocalNav button.menu");
+  await page.click(".VPSidebar a[href$='concepts.html']");
+  await page.waitForURL("**/zh/concepts.html");
+}
+
+checkLinks();
+mkdirSync(screenshots, { recursive: true });
+const server = await serve(site);
+const browser = await launch({ chromium });
+try {
+  for (const [check, options] of [[checkSearch], [checkNavigation], [checkPhone, PHONE]]) {
+    const session = await open(browser, `${server.url}manual/`, options);
+    await check(session.page, `${server.url}manual/`);
+    assert.deepEqual(session.problems, []);
+  }
+  console.log(`    the manual works; screenshots in ${screenshots}`);
+} finally {
+  await browser.close();
+  server.close();
+}

@@ -1,0 +1,69 @@
+//! `cargo xtask manual`: builds the manual's site from docs/, beside a copy of the web UI.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+use anyhow::{Result, bail};
+
+use crate::prerequisites::{self, chromium};
+use crate::process;
+use crate::support::build::{self, Profile};
+use crate::support::npm;
+
+const DEFAULT_PORT: &str = "4173";
+
+pub fn run(args: &[String]) -> Result<()> {
+    let port = match args {
+        [] => None,
+        [flag] if flag == "--serve" => Some(DEFAULT_PORT),
+        [flag, port] if flag == "--serve" => Some(port.as_str()),
+        _ => bail!("usage: cargo xtask manual [--serve [PORT]]"),
+    };
+    prerequisites::require(super::BUILD_PREREQUISITES)?;
+    let site = build_site()?;
+
+    let Some(port) = port else {
+        println!("{}", site.display());
+        return Ok(());
+    };
+    println!("http://127.0.0.1:{port}/manual/");
+    let mut vite =
+        npm::node_command(&["node_modules/vite/bin/vite.js", "preview", "--logLevel", "warn", "--strictPort"]);
+    process::run(vite.args(["--host", "127.0.0.1", "--port", port, "--outDir"]).arg(site))
+}
+
+/// Checks the site's configuration, builds the site, and tests it in a browser.
+pub fn check() -> Result<()> {
+    let site = build_site()?;
+    process::run(&mut npm_script("check"))?;
+    let mut oxlint = Command::new(package_dir().join("node_modules/.bin/oxlint"));
+    process::run(oxlint.args(["--deny-warnings", "tests/page/manual.mjs"]).current_dir(process::project_root()))?;
+
+    let mut node = Command::new("node");
+    node.arg(process::project_root().join("tests/page/manual.mjs")).arg(chromium::find_browser()?);
+    process::run(node.arg(site).arg(build::target().join("page/manual")))
+}
+
+fn package_dir() -> PathBuf {
+    npm::web_ui_dir().join("manual")
+}
+
+fn npm_script(name: &str) -> Command {
+    let mut command = Command::new("npm");
+    command.args(["run", "--silent", name]).current_dir(package_dir());
+    command
+}
+
+/// Returns the site's directory.
+fn build_site() -> Result<PathBuf> {
+    let web_ui = super::build(Profile::Dev)?;
+    npm::install_in(&package_dir())?;
+
+    let site = build::target().join("manual");
+    if site.exists() {
+        std::fs::remove_dir_all(&site)?;
+    }
+    process::output(Command::new("cp").arg("-R").args([&web_ui.site, &site]))?;
+    process::timed_step("build the manual", || process::output(npm_script("build").env("RMQ_SITE", &site)).map(drop))?;
+    Ok(site)
+}
