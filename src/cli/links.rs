@@ -16,7 +16,7 @@ pub(super) fn for_terminal(text: &str, page: &str, language: Language) -> String
         result.push_str("](");
         match piece.split_once(')') {
             Some((target, rest)) if !target.contains("://") => {
-                result.extend([&resolve(target, page, language), ")", rest])
+                result.extend([&resolve(target, page, language), ")", rest]);
             }
             _ => result.push_str(piece),
         }

@@ -81,7 +81,8 @@ fn variable_routes(component: Component, variable: &Value) -> [Value; 2] {
 /// Returns each way to give a server this JVM option with precedence.
 fn option_routes(component: Component, option: &str) -> Vec<Value> {
     let (section, kind) = component;
-    let by_variable = json!({"jvm": {"options": ["-$(EXTRA)"]}, "extraEnv": [{"name": "EXTRA", "value": option[1..]}]});
+    let by_variable =
+        json!({"jvm": {"options": ["-$(EXTRA)"]}, "extraEnv": [{"name": "EXTRA", "value": option.strip_prefix('-')}]});
     let rendered = rmq(["render", "-f", "-", "-o", "json", "--only", &format!("{kind}/rocketmq-{section}")]);
     let workload: Value = serde_json::from_str(&rendered.stdin(PRODUCTION).run().success()).unwrap();
     let args = workload["items"][0]["spec"]["template"]["spec"]["containers"][0]["args"].as_array().unwrap();
@@ -324,7 +325,7 @@ fn a_comment_at_each_reported_line_accepts_the_risk() {
         let [error] = &errors(&values)[..] else { panic!("{change} has not exactly one error") };
         let number: usize = error.split(':').nth(1).unwrap().parse().unwrap();
         let (_, code) = error.split_once("error[").unwrap();
-        lines[number - 1] += &format!("  # rmq:ignore {} reviewed", &code[..6]);
+        lines[number - 1].extend(["  # rmq:ignore ", code.split(']').next().unwrap(), " reviewed"]);
         assert_eq!(errors(&lines.join("\n")), [""; 0], "{change}");
     }
 }

@@ -320,7 +320,7 @@ fn values_that_do_not_render_get_an_uncertain_verdict() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, max_shrink_iters: 20, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: if support::sweep::is_exhaustive() { 48 } else { 8 }, failure_persistence: None, max_shrink_iters: 20, ..ProptestConfig::default() })]
 
     #[test]
     fn values_and_manifests_agree_for_random_combinations(

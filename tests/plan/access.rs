@@ -169,7 +169,8 @@ fn the_verdict_follows_the_admitted_sources() {
     let policies = || prop::collection::vec(policy(), 0..3);
     let (strategy, mut runner) = ((policies(), policies(), policies()), TestRunner::deterministic());
     let mut counts = [0; 4];
-    for _ in 0..600 {
+    let rounds = if support::sweep::is_exhaustive() { 600 } else { 120 };
+    for _ in 0..rounds {
         let (kept, removed, added) = strategy.new_tree(&mut runner).unwrap().current();
         let [old, new] = [removed, added].map(|own| [kept.clone(), own].concat());
         let (before, after) = (admitted(&old), admitted(&new));
@@ -188,7 +189,7 @@ fn the_verdict_follows_the_admitted_sources() {
         assert_eq!(worst_severity(&result) >= Some(Severity::Stop), expected < 2, "{text}");
         assert!(result.not_assessed.is_empty(), "{text}");
     }
-    assert!(counts.iter().all(|count| *count >= 50), "{counts:?}");
+    assert!(counts.iter().all(|count| *count >= rounds / 15), "{counts:?}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ use std::net::IpAddr;
 
 use super::Visit;
 use crate::diagnostic::{Message, msg};
+use crate::k8s::Quantity;
 use crate::k8s::dns::{is_dns_label, is_dns_subdomain};
 use crate::values::schema::format;
 use crate::yaml::{Node, Value};
@@ -31,11 +32,17 @@ pub(super) enum Rule {
     Address,
     Trimmed,
     FieldPath,
+    /// A quantity, or a mapping of them.
+    Amount,
+    HeaderName,
+    DriverName,
+    /// Kubernetes does not treat an empty string as unset.
+    NotEmpty,
 }
 
 use Rule::{
-    AbsolutePath, Address, Between, DataKey, DnsLabel, FieldPath, LabelKey, LabelValue, NoParentPath, ObjectName,
-    OneOf, Port, PortName, RelativePath, Required, Trimmed, VariableName,
+    AbsolutePath, Address, Amount, Between, DataKey, DnsLabel, DriverName, FieldPath, HeaderName, LabelKey, LabelValue,
+    NoParentPath, NotEmpty, ObjectName, OneOf, Port, PortName, RelativePath, Required, Trimmed, VariableName,
 };
 
 const INT32_MAX: i64 = i32::MAX as i64;
@@ -66,11 +73,11 @@ const RULES: &[(&str, &str, &[Rule])] = &[
     ("TopologySpreadConstraint", "maxSkew", &[Required, Between(1, INT32_MAX)]),
     ("TopologySpreadConstraint", "minDomains", &[Between(1, INT32_MAX)]),
     ("TopologySpreadConstraint", "whenUnsatisfiable", &[Required, OneOf("DoNotSchedule ScheduleAnyway")]),
-    ("TopologySpreadConstraint", "nodeAffinityPolicy nodeTaintsPolicy", &[OneOf("Honor Ignore")]),
+    ("TopologySpreadConstraint", "nodeAffinityPolicy nodeTaintsPolicy", &[NotEmpty, OneOf("Honor Ignore")]),
     ("Container Volume", "name", &[Required, DnsLabel]),
     ("Container", "image", &[Required, Trimmed]),
     ("Container", "imagePullPolicy", &[OneOf("Always IfNotPresent Never")]),
-    ("Container", "restartPolicy", &[OneOf("Always OnFailure Never")]),
+    ("Container", "restartPolicy", &[NotEmpty, OneOf("Always OnFailure Never")]),
     ("Container", "terminationMessagePolicy", &[OneOf("File FallbackToLogsOnError")]),
     ("ContainerPort", "containerPort", &[Required, Between(1, 65535)]),
     ("ContainerPort", "hostPort", &[Between(0, 65535)]),
@@ -85,8 +92,8 @@ const RULES: &[(&str, &str, &[Rule])] = &[
     ("ResourceFieldSelector", "resource", &[Required]),
     ("VolumeMount", "name mountPath", &[Required]),
     ("VolumeMount", "subPath subPathExpr", &[RelativePath]),
-    ("VolumeMount", "mountPropagation", &[OneOf("None HostToContainer Bidirectional")]),
-    ("VolumeMount", "recursiveReadOnly", &[OneOf("Disabled IfPossible Enabled")]),
+    ("VolumeMount", "mountPropagation", &[NotEmpty, OneOf("None HostToContainer Bidirectional")]),
+    ("VolumeMount", "recursiveReadOnly", &[NotEmpty, OneOf("Disabled IfPossible Enabled")]),
     ("ConfigMapVolumeSource ConfigMapProjection SecretProjection", "name", &[Required]),
     ("SecretVolumeSource", "secretName", &[Required]),
     ("PersistentVolumeClaimVolumeSource", "claimName", &[Required]),
@@ -107,7 +114,7 @@ const RULES: &[(&str, &str, &[Rule])] = &[
     ),
     ("NFSVolumeSource", "server", &[Required]),
     ("NFSVolumeSource", "path", &[Required, AbsolutePath]),
-    ("CSIVolumeSource", "driver", &[Required]),
+    ("CSIVolumeSource", "driver", &[Required, DriverName]),
     ("EphemeralVolumeSource", "volumeClaimTemplate", &[Required]),
     ("PersistentVolumeClaimTemplate", "spec", &[Required]),
     (
@@ -119,6 +126,9 @@ const RULES: &[(&str, &str, &[Rule])] = &[
     ("PersistentVolumeClaimSpec", "storageClassName", &[ObjectName]),
     ("PersistentVolumeClaimSpec", "volumeMode", &[OneOf("Filesystem Block")]),
     ("VolumeResourceRequirements", "requests", &[Required]),
+    ("ResourceRequirements VolumeResourceRequirements", "requests limits", &[Amount]),
+    ("EmptyDirVolumeSource ResourceFieldSelector", "sizeLimit divisor", &[NotEmpty, Amount]),
+    ("SeccompProfile", "localhostProfile", &[RelativePath]),
     (
         "Probe",
         "initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold",
@@ -128,7 +138,7 @@ const RULES: &[(&str, &str, &[Rule])] = &[
     ("ExecAction", "command", &[Required]),
     ("HTTPGetAction TCPSocketAction GRPCAction", "port", &[Required, Port]),
     ("HTTPGetAction", "scheme", &[OneOf("HTTP HTTPS")]),
-    ("HTTPHeader", "name", &[Required]),
+    ("HTTPHeader", "name", &[Required, HeaderName]),
     ("SleepAction", "seconds", &[Between(0, i64::MAX)]),
     ("SecurityContext PodSecurityContext", "runAsUser runAsGroup fsGroup supplementalGroups", &[Between(0, INT32_MAX)]),
     ("SecurityContext", "procMount", &[OneOf("Default Unmasked")]),
@@ -150,7 +160,10 @@ pub(super) fn check(visit: &mut Visit<'_, '_>, type_name: &str) {
 
 pub(super) fn check_field(visit: &mut Visit<'_, '_>, field: &'static str, rules: &[Rule]) {
     let violated = match visit.get(field) {
-        None => rules.iter().find(|rule| matches!(rule, Required)),
+        None => {
+            let is_empty_text = visit.node.get(field).and_then(Node::as_str) == Some("");
+            rules.iter().find(|rule| matches!(rule, Required) || (is_empty_text && matches!(rule, NotEmpty)))
+        }
         Some(node) => {
             let items = node.as_sequence().unwrap_or(std::slice::from_ref(node));
             rules.iter().find(|rule| !items.iter().all(|item| rule.accepts(item)))
@@ -171,6 +184,7 @@ impl Rule {
         match (self, &node.value) {
             (Between(first, last), Value::Int(number)) => (first..=last).contains(number),
             (Port, Value::Int(number)) => (1..=65535).contains(number),
+            (Amount, Value::Mapping(amounts)) => amounts.iter().all(|amount| self.accepts(&amount.value)),
             (_, Value::String(text)) => self.accepts_text(text),
             _ => true,
         }
@@ -178,7 +192,14 @@ impl Rule {
 
     pub(super) fn accepts_text(self, text: &str) -> bool {
         match self {
-            Required | Between(..) => true,
+            Required | NotEmpty | Between(..) => true,
+            // Kubernetes reads a suffix without a number as zero.
+            Amount => {
+                !text.is_empty()
+                    && Quantity::parse(&format!("0{}", text.trim().trim_start_matches(['+', '-']))).is_some()
+            }
+            HeaderName => text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-'),
+            DriverName => is_dns_subdomain(&text.to_ascii_lowercase()),
             OneOf(words) => has_word(words, text),
             DnsLabel => is_dns_label(text),
             ObjectName => is_dns_subdomain(text),
@@ -209,7 +230,10 @@ impl Rule {
             Between(first, INT32_MAX | i64::MAX) => msg!("must be at least {}", first),
             Between(first, last) => msg!("must be from {} to {}", first, last),
             DnsLabel => msg!("must be at most 63 lower-case letters, digits and inner `-`"),
-            ObjectName => msg!("must be lower-case letters and digits, with inner `-` and `.`"),
+            NotEmpty => msg!("must not be empty"),
+            Amount => msg!("must hold only quantities such as `128Mi` or `100m`"),
+            HeaderName => msg!("must be letters, digits and `-`"),
+            ObjectName | DriverName => msg!("must be lower-case letters and digits, with inner `-` and `.`"),
             LabelKey => msg!("must be a label key, such as `example.com/name`"),
             LabelValue | DataKey => msg!("must be letters and digits, with inner `-`, `_` and `.`"),
             VariableName => msg!("must be printable ASCII without `=`"),

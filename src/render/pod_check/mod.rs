@@ -88,18 +88,18 @@ pub(super) fn check(cluster: &Cluster, objects: &[Rendered]) -> Diagnostics {
             let location = in_fragment.or(last_patch.and_then(|patch| patch.location));
             let location = location.or(fragments.first().and_then(|fragment| fragment.location));
             if reported.insert((location, mistake.field)) {
-                errors.push(describe(object, mistake).at(location));
+                errors.push(describe(object, &mistake).at(location));
             }
         }
     }
     errors
 }
 
-fn describe(object: &Rendered, mistake: Mistake<'_>) -> Diagnostic {
+fn describe(object: &Rendered, mistake: &Mistake<'_>) -> Diagnostic {
     let name = format!("{}/{}", object.kind, object.name);
     let path = format!("{}{}", mistake.path, mistake.field);
     let message =
-        msg!("Kubernetes rejects the Pods of {}: `{}` {}", name, path.trim_end_matches('.'), mistake.requirement);
+        msg!("Kubernetes rejects the Pods of {}: `{}` {}", name, path.trim_end_matches('.'), &mistake.requirement);
     Diagnostic::error(code::INVALID_VALUE, message).help("see the Kubernetes API reference for this field")
 }
 

@@ -20,6 +20,7 @@ const ALTERNATIVES: [(&str, &str); 5] = [
     ("DownwardAPIVolumeFile", "fieldRef resourceFieldRef"),
 ];
 
+const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 const PROBES: [&str; 3] = ["startupProbe", "livenessProbe", "readinessProbe"];
 
 pub(super) fn check(visit: &mut Visit<'_, '_>, type_name: &str) {
@@ -33,7 +34,16 @@ pub(super) fn check(visit: &mut Visit<'_, '_>, type_name: &str) {
         "Toleration" => check_toleration(visit),
         "NodeSelectorRequirement" | "meta/v1.LabelSelectorRequirement" => check_requirement(visit),
         "meta/v1.LabelSelector" => check_labels(visit, "matchLabels"),
-        "PodSpec" => check_labels(visit, "nodeSelector"),
+        "PodSpec" => {
+            check_labels(visit, "nodeSelector");
+            check_hooks(visit);
+        }
+        "ProjectedVolumeSource" => check_projected_paths(visit),
+        "VolumeResourceRequirements"
+            if visit.has("requests") && visit.node.get_path(&["requests", "storage"]).is_none() =>
+        {
+            visit.report("requests", msg!("needs `{}`", "storage"));
+        }
         "PodAffinityTerm" | "TopologySpreadConstraint" => check_pod_selection(visit),
         "EnvVar" => exclude(visit, "value", "valueFrom"),
         "VolumeMount" => exclude(visit, "subPath", "subPathExpr"),
@@ -139,6 +149,40 @@ fn check_resource_selector(visit: &mut Visit<'_, '_>) {
     if visit.path.starts_with("volumes[") {
         check_field(visit, "containerName", &[Rule::Required]);
     }
+
+    let divisors = if name == "cpu" { "1 1m" } else { "1 1k 1M 1G 1T 1P 1E 1Ki 1Mi 1Gi 1Ti 1Pi 1Ei" };
+    let divisor = visit.get("divisor").and_then(quantity).map_or(0, |divisor| divisor.milli());
+    if divisor != 0 && divisors.split(' ').filter_map(Quantity::parse).all(|known| known.milli() != divisor) {
+        visit.report("divisor", Rule::OneOf(divisors).requirement());
+    }
+}
+
+fn check_projected_paths(visit: &mut Visit<'_, '_>) {
+    let mut paths = BTreeSet::new();
+    for source in visit.node.items("sources") {
+        for kind in ["secret", "configMap", "downwardAPI"] {
+            for item in source.get(kind).map(|projection| projection.items("items")).unwrap_or_default() {
+                if !paths.insert(item.get("path").and_then(Node::as_str)) {
+                    return visit.report("sources", msg!("must not use a path twice"));
+                }
+            }
+        }
+    }
+}
+
+/// A hook must not sleep for longer than the Pod's grace period.
+fn check_hooks(pod: &mut Visit<'_, '_>) {
+    let Some(Value::Int(grace)) = pod.get("terminationGracePeriodSeconds").map(|node| &node.value) else { return };
+    for list in CONTAINER_LISTS {
+        for (index, container) in pod.node.items(list).iter().enumerate() {
+            for hook in ["postStart", "preStop"] {
+                let Some(sleep) = container.get_path(&["lifecycle", hook, "sleep"]) else { continue };
+                pod.descend(sleep, &format!("{list}[{index}].lifecycle.{hook}.sleep"), |sleep| {
+                    check_field(sleep, "seconds", &[Rule::Between(0, *grace)]);
+                });
+            }
+        }
+    }
 }
 
 fn quantity(node: &Node) -> Option<Quantity> {
@@ -172,10 +216,10 @@ fn check_escalation(visit: &mut Visit<'_, '_>) {
 }
 
 fn check_profile(visit: &mut Visit<'_, '_>) {
-    if visit.text("type") == "Localhost" {
-        check_field(visit, "localhostProfile", &[Rule::Required]);
-    } else {
-        require_for(visit, "localhostProfile", false, "type: Localhost");
+    let is_local = visit.text("type") == "Localhost";
+    require_for(visit, "localhostProfile", is_local, "type: Localhost");
+    if is_local && visit.node.get("localhostProfile").and_then(Node::as_str).is_none() {
+        visit.report("localhostProfile", Rule::Required.requirement());
     }
 }
 
@@ -202,6 +246,9 @@ fn check_container(visit: &mut Visit<'_, '_>) {
             require_for(mount, "mountPropagation", is_allowed, "privileged: true");
             let is_allowed = is_true(mount.get("readOnly")) || mount.text("recursiveReadOnly") == "Disabled";
             require_for(mount, "recursiveReadOnly", is_allowed, "readOnly: true");
+            let is_allowed =
+                matches!(mount.text("mountPropagation"), "" | "None") || mount.text("recursiveReadOnly") == "Disabled";
+            require_for(mount, "recursiveReadOnly", is_allowed, "mountPropagation: None");
         });
     }
 }
@@ -223,7 +270,6 @@ fn check_unique(visit: &mut Visit<'_, '_>, lists: &[&str], keys: &[&'static str]
 
 /// Checks that the names in a Pod spec are unique, and that each mount names a volume or one of `claim_templates`.
 pub(super) fn check_names(pod: &mut Visit<'_, '_>, claim_templates: &[Node]) {
-    const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
     check_unique(pod, &CONTAINER_LISTS, &["name"]);
     check_unique(pod, &["volumes"], &["name"]);
     check_unique(pod, &["topologySpreadConstraints"], &["topologyKey", "whenUnsatisfiable"]);

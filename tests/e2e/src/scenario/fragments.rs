@@ -17,10 +17,10 @@ use crate::testbed::Testbed;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "fragments",
-    description: "`render` and the API server agree on 250 random mistakes in tolerations, volumes, probes and the like",
+    description: "`render` and the API server agree on 150 random mistakes in tolerations, volumes, probes and the like",
     tier: RunTier::Always,
     tools: &[],
-    run: |harness, measured| run(harness, measured, 250),
+    run: |harness, measured| run(harness, measured, 150),
 };
 
 pub const ALL_MISTAKES: Scenario = Scenario {

@@ -27,7 +27,7 @@ const SYNC_TIMEOUT: Duration = Duration::from_mins(15);
 /// The time for a tool to react to a commit or a request.
 const REACTION_TIMEOUT: Duration = Duration::from_mins(4);
 
-/// A GitOps tool with the object that the guide gives it. Each method does what the guide says for that tool.
+/// Argo CD or Flux, with the object that the guide gives it. Each method does what the guide says for that tool.
 trait Deployer {
     fn install(&self) -> Result<()>;
 

@@ -1,4 +1,4 @@
-//! Observes the live objects that a GitOps tool must keep.
+//! Observes the live objects that Argo CD and Flux must keep.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
