@@ -43,14 +43,19 @@
   patch: {spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {$patch: replace, medium: Memory}}]}}}}
 - name: a volume is taken away, and one is put behind
   kind: StatefulSet
-  object: mq-broker
+  object: mq-namesrv
   part: strategic
-  patch: {spec: {template: {spec: {volumes: [{name: tmp, $patch: delete}, {name: own, emptyDir: {}}]}}}}
+  patch:
+    spec:
+      template:
+        spec:
+          containers: [{name: namesrv, volumeMounts: [{mountPath: /tmp, $patch: delete}]}]
+          volumes: [{name: tmp, $patch: delete}, {name: own, emptyDir: {}}]
 - name: a list is replaced by a directive
   kind: StatefulSet
   object: mq-namesrv
   part: strategic
-  patch: {spec: {template: {spec: {volumes: [{$patch: replace}, {name: own, emptyDir: {}}]}}}}
+  patch: {spec: {template: {spec: {containers: [{name: namesrv, volumeMounts: [{$patch: replace}, {name: tmp, mountPath: /own}]}]}}}}
 - name: arguments are replaced
   kind: StatefulSet
   object: mq-namesrv
@@ -103,7 +108,7 @@
   - {op: add, path: /spec/template/spec/containers/0/args/-, value: last}
   - {op: copy, from: /metadata/labels/app.kubernetes.io~1name, path: /metadata/labels/b}
   - {op: move, from: /metadata/labels/b, path: /metadata/labels/c}
-  - {op: remove, path: /spec/template/spec/volumes/0}
+  - {op: remove, path: /spec/template/spec/containers/0/ports/0}
   - {op: replace, path: /spec/minReadySeconds, value: 1}
 - {name: a test that fails, kind: StatefulSet, object: mq-broker, part: json, patch: [{op: test, path: /spec/replicas, value: 4}], refused: true}
 - {name: a path that is not there, kind: StatefulSet, object: mq-broker, part: json, patch: [{op: replace, path: /spec/x/y, value: 4}], refused: true}

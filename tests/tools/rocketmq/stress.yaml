@@ -3,6 +3,8 @@
 # The other modes set more keys themselves.
 mode: dledger
 clusterName: Raft_Cluster-1
+# The official image lacks the classes that these keys name.
+image: {repository: example/rocketmq}
 
 dns:
   clusterDomain: k8s.example

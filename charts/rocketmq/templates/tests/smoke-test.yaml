@@ -82,7 +82,7 @@
     "imagePullPolicy" $values.image.pullPolicy
     "command" (list "bash" "-c")
     "args" (list (.Files.Get "files/credentials.sh"))
-    "env" (list (dict "name" "POD_NAME" "valueFrom" (dict "fieldRef" (dict "fieldPath" "metadata.name"))))
+    "env" (list (dict "name" "LC_ALL" "value" "C") (dict "name" "POD_NAME" "valueFrom" (dict "fieldRef" (dict "fieldPath" "metadata.name"))))
     "resources" $init
     "securityContext" (dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")))
     "volumeMounts" (list
@@ -167,6 +167,12 @@ spec:
           {{- $script | nindent 10 }}
         env:
           {{- concat $env $test.extraEnv | toYaml | nindent 10 }}
+        startupProbe:
+          exec:
+            command: ["true"]
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
         {{- with include "rmq.resources" $test.resources | fromJson }}
         resources:
           {{- toYaml . | nindent 10 }}

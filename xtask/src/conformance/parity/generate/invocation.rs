@@ -34,7 +34,7 @@ enum ValuesSource {
 const SET_ARGS: &[&str] = &[
     "clusterName=fromSet",
     "broker.config.fileReservedTime=48",
-    "namesrv.jvm.options={-Xlog:gc,-Dx=1}",
+    "namesrv.jvm.options={-verbose:gc,-Dx=1}",
     r"namesrv.labels.example\.com/team=mq",
     "broker.rollout.onConfigChange=manual,logs.sizeLimit=3Gi",
 ];
