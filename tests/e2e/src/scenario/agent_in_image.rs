@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use super::guide::NAMESPACE;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use super::production::{ARGUMENTS, connect, prepare};
-use super::{ROCKETMQ_5, RunTier, Scenario, faults, status, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, topics};
 use crate::manifest;
-use crate::process::{capture_stdout, wait_for};
+use crate::process::{EXIT_SUCCESS, capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -63,7 +63,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // `status` reports a broker that lacks the replication guard or the ACL provider.
-    status::expect_healthy(&release, measured)?;
+    wait_for("healthy status", Duration::from_secs(45), || {
+        Ok(guide.shell.run("rmq status --live -n mq", EXIT_SUCCESS).ok())
+    })?;
     traffic.verify(measured)?;
     testbed.delete_namespaces()?;
     testbed.restore_nodes()
