@@ -69,8 +69,36 @@ jobs:
         cmp native.yaml kubectl.yaml
         cmp native.yaml again.yaml
 
+  site:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      pages: read
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+      with:
+        name: ubuntu-24.04
+    - run: tar -xzf rmq-page-*.tgz
+    - name: Build the manual beside the web UI
+      working-directory: www/manual
+      env:
+        GH_TOKEN: ${{ github.token }}
+        RMQ_SITE: ${{ github.workspace }}/rmq-page/site
+      run: |
+        url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+        npm ci --ignore-scripts
+        RMQ_SITE_BASE="/${url#*://*/}" npm run build
+    - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+      with:
+        path: rmq-page/site
+
   publish:
-    needs: [proof, scheduled, try]
+    needs: [proof, scheduled, try, site]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -104,28 +132,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
-      contents: read
       pages: write
       id-token: write
     environment: github-pages
     steps:
-    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      with:
-        persist-credentials: false
-    - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
-      with:
-        name: ubuntu-24.04
-    - run: tar -xzf rmq-page-*.tgz
-    - name: Build the manual beside the web UI
-      working-directory: www/manual
-      env:
-        GH_TOKEN: ${{ github.token }}
-        RMQ_SITE: ${{ github.workspace }}/rmq-page/site
-      run: |
-        url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
-        npm ci --ignore-scripts
-        RMQ_SITE_BASE="/${url#*://*/}" npm run build
-    - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
-      with:
-        path: rmq-page/site
     - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

@@ -32,7 +32,7 @@ jobs:
         - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak
         - e2e endurance
-        - e2e gaps-beside-stock forwarding-idle status-scale
+        - e2e gaps-beside-stock recovery-cost status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
         - prove page page-applied
@@ -47,7 +47,7 @@ jobs:
       with:
         cache: prove
     # The test clusters need root for their network namespaces.
-    - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true cargo xtask ${{ matrix.task }}
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" CI=true RMQ_BUDGETS=report cargo xtask ${{ matrix.task }}
     - if: failure()
       uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:
@@ -65,7 +65,7 @@ jobs:
       matrix:
         task:
         - e2e agent-cost
-        - e2e recovery-cost acl-throughput
+        - e2e forwarding-idle acl-throughput
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     continue-on-error: true

@@ -1,11 +1,11 @@
-// Tests the manual's site in a browser: node manual.mjs CHROMIUM SITE SCREENSHOTS
+// Tests the manual's site in a browser: node manual.mjs CHROMIUM SITE BASE SCREENSHOTS
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { launch, open } from "./browser.mjs";
 import { serve } from "./server.mjs";
 
-const [chromium, site, screenshots] = process.argv.slice(2);
+const [chromium, site, base, screenshots] = process.argv.slice(2);
 const PHONE = { viewport: { width: 375, height: 740 } };
 
 /** A language's directory, a query, and the page that must be among the first three results. */
@@ -90,8 +90,8 @@ const server = await serve(site);
 const browser = await launch({ chromium });
 try {
   for (const [check, options] of [[checkSearch], [checkNavigation], [checkPhone, PHONE]]) {
-    const session = await open(browser, `${server.url}manual/`, options);
-    await check(session.page, `${server.url}manual/`);
+    const session = await open(browser, `${server.url}${base}manual/`, options);
+    await check(session.page, `${server.url}${base}manual/`);
     assert.deepEqual(session.problems, []);
   }
   console.log(`    the manual works; screenshots in ${screenshots}`);

@@ -11,6 +11,8 @@ use crate::support::build::{self, Profile};
 use crate::support::npm;
 
 const DEFAULT_PORT: &str = "4173";
+/// GitHub Pages serves a site below its repository's name.
+const TESTED_BASE: &str = "rmq/";
 
 pub fn run(args: &[String]) -> Result<()> {
     let port = match args {
@@ -20,7 +22,7 @@ pub fn run(args: &[String]) -> Result<()> {
         _ => bail!("usage: cargo xtask manual [--serve [PORT]]"),
     };
     prerequisites::require(super::BUILD_PREREQUISITES)?;
-    let site = build_site()?;
+    let site = build_site("")?;
 
     let Some(port) = port else {
         println!("{}", site.display());
@@ -34,14 +36,14 @@ pub fn run(args: &[String]) -> Result<()> {
 
 /// Checks the site's configuration, builds the site, and tests it in a browser.
 pub fn check() -> Result<()> {
-    let site = build_site()?;
+    let site = build_site(TESTED_BASE)?;
     process::run(&mut npm_script("check"))?;
     let mut oxlint = Command::new(package_dir().join("node_modules/.bin/oxlint"));
     process::run(oxlint.args(["--deny-warnings", "tests/page/manual.mjs"]).current_dir(process::project_root()))?;
 
     let mut node = Command::new("node");
     node.arg(process::project_root().join("tests/page/manual.mjs")).arg(chromium::find_browser()?);
-    process::run(node.arg(site).arg(build::target().join("page/manual")))
+    process::run(node.arg(site).arg(TESTED_BASE).arg(build::target().join("page/manual")))
 }
 
 fn package_dir() -> PathBuf {
@@ -54,16 +56,21 @@ fn npm_script(name: &str) -> Command {
     command
 }
 
-/// Returns the site's directory.
-fn build_site() -> Result<PathBuf> {
+/// Returns the directory to serve. The site is at the path `base` within it.
+fn build_site(base: &str) -> Result<PathBuf> {
     let web_ui = super::build(Profile::Dev)?;
     npm::install_in(&package_dir())?;
 
-    let site = build::target().join("manual");
-    if site.exists() {
-        std::fs::remove_dir_all(&site)?;
+    let root = build::target().join("manual");
+    if root.exists() {
+        std::fs::remove_dir_all(&root)?;
     }
-    process::output(Command::new("cp").arg("-R").args([&web_ui.site, &site]))?;
-    process::timed_step("build the manual", || process::output(npm_script("build").env("RMQ_SITE", &site)).map(drop))?;
-    Ok(site)
+    let site = root.join(base);
+    std::fs::create_dir_all(&site)?;
+    process::output(Command::new("cp").arg("-R").args([&web_ui.site.join("."), &site]))?;
+
+    let mut npm = npm_script("build");
+    npm.env("RMQ_SITE", &site).env("RMQ_SITE_BASE", format!("/{base}"));
+    process::timed_step("build the manual", || process::output(&mut npm).map(drop))?;
+    Ok(root)
 }

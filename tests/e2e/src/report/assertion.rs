@@ -122,6 +122,15 @@ impl Assertion {
         if condition { Ok(()) } else { Err(AssertionFailure { assertion: self, detail: detail() }.into()) }
     }
 
+    /// Checks a performance budget. With `RMQ_BUDGETS=report`, a miss is only a warning in GitHub Actions' format.
+    pub fn check_budget(self, is_met: bool, detail: impl FnOnce() -> String) -> Result<()> {
+        if !is_met && std::env::var("RMQ_BUDGETS").is_ok_and(|mode| mode == "report") {
+            println!("::warning title=Missed budget::{self}: {}", detail());
+            return Ok(());
+        }
+        self.check(is_met, detail)
+    }
+
     /// Converts an error into a failure of this assertion. An error that already names an assertion is unchanged.
     pub fn label_error<T>(self, result: Result<T>) -> Result<T> {
         result.map_err(|error| match AssertionFailure::assertion_of(&error) {

@@ -153,7 +153,7 @@ fn check_cpu_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Resul
     }
     let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_SIDECAR_MILLICORES}");
     log_note(measured, text.clone());
-    Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_SIDECAR_MILLICORES), || text)
+    Assertion::Footprint.check_budget(millicores.iter().all(|used| *used <= MAX_SIDECAR_MILLICORES), || text)
 }
 
 /// Fails if the summed peak RSS of a sidecar's processes exceeds the budget.
@@ -169,7 +169,7 @@ fn check_memory_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Re
     }
     let text = format!("coordinators have a peak RSS of {peaks:?} MiB; the budget is {MAX_SIDECAR_MEBIBYTES}");
     log_note(measured, text.clone());
-    Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_SIDECAR_MEBIBYTES), || text)
+    Assertion::Footprint.check_budget(peaks.iter().all(|peak| *peak <= MAX_SIDECAR_MEBIBYTES), || text)
 }
 
 /// Limits each sidecar to `STARVED_MILLICORES` for one phase. Fails if no sidecar was throttled.

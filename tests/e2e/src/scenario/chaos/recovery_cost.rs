@@ -68,8 +68,8 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     log_note(measured, idle.clone());
     harness.delete_release(&release)?;
     combine_checks([
-        Assertion::Gap.check(resumed <= MAX_RESUME_SECONDS, || pause),
-        Assertion::Resources.check(used_cores <= MAX_IDLE_RATIO * new_cores, || idle),
+        Assertion::Gap.check_budget(resumed <= MAX_RESUME_SECONDS, || pause),
+        Assertion::Resources.check_budget(used_cores <= MAX_IDLE_RATIO * new_cores, || idle),
     ])
 }
 
