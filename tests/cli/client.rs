@@ -112,6 +112,12 @@ fn an_unreachable_client_location_is_rejected_with_help() {
 }
 
 #[test]
+fn the_warning_for_a_restricted_load_balancer_lists_its_source_ranges() {
+    let output = rmq(["client", "-f", "examples/load-balancers.yaml", "--lang", "java", "--from", "outside"]).run();
+    assert!(output.stderr.contains("can connect only from 192.168.0.0/16, 10.0.0.0/8"), "{}", output.stderr);
+}
+
+#[test]
 fn an_unknown_language_or_a_missing_flag_is_rejected() {
     for args in [&["--lang", "cobol", "--from", "same-namespace"][..], &["--lang", "go"], &["--from", "same-namespace"]]
     {

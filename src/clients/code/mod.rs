@@ -9,7 +9,7 @@ mod acl_user;
 mod languages;
 mod template;
 
-use super::connectivity::{Answer, Connectivity};
+use super::connectivity::{AllowedSource, Answer, Connectivity};
 use crate::cluster::naming;
 use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
@@ -159,6 +159,8 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     if is_blocked || may_be_blocked {
         let message = if is_blocked {
             msg!("the sample client cannot connect from {} until you change the manifests", position.as_str())
+        } else if let Some(ranges) = source_ranges(&answer.only_from) {
+            msg!("the sample client can connect only from {}", ranges)
         } else {
             msg!("the sample client may be unable to connect from {}", position.as_str())
         };
@@ -182,6 +184,18 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     };
     generate_files(access, language, &reach, choice.as_ref())
         .map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
+}
+
+/// Lists the allowed sources, if all of them are plain address ranges.
+fn source_ranges(sources: &[AllowedSource]) -> Option<String> {
+    let mut ranges = Vec::new();
+    for source in sources {
+        match source {
+            AllowedSource::Cidr { cidr, except } if except.is_empty() => ranges.push(cidr.as_str()),
+            _ => return None,
+        }
+    }
+    (!ranges.is_empty()).then(|| ranges.join(", "))
 }
 
 /// Generates the example project for one client library. `reach` has the addresses for the client's location.
