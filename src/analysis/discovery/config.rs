@@ -186,7 +186,7 @@ impl ConfigMap {
         // `kubectl create configmap --from-file` uses `binaryData` for a file that is not valid UTF-8, even if the
         // invalid bytes are only in a comment. Only a file with a NUL byte is really binary.
         let decode_text = |entry: &crate::yaml::Entry| {
-            let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
+            let bytes = decode_unless_binary(entry.value.as_str()?)?;
             Some(to_config_text(BINARY_DATA_FIELD, entry, String::from_utf8_lossy(&bytes).into_owned()))
         };
         let key_and_base64 = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
@@ -199,6 +199,15 @@ impl ConfigMap {
 
 /// The `ConfigMap` field for content that is not UTF-8.
 const BINARY_DATA_FIELD: &str = "binaryData";
+
+/// Decodes a file that has no NUL byte. A jar has one in its header, so the rest of a jar is not decoded.
+fn decode_unless_binary(base64: &str) -> Option<Vec<u8>> {
+    let header = base64.get(..64).and_then(from_base64);
+    if header.is_some_and(|bytes| bytes.contains(&0)) {
+        return None;
+    }
+    from_base64(base64).filter(|bytes| !bytes.contains(&0))
+}
 
 impl ConfigText {
     /// Creates a config file from its name and its located text.

@@ -95,7 +95,7 @@ pub(super) fn has_jars_in_image(pod_spec: &Value) -> bool {
 }
 
 /// Assesses a move of the jars between ConfigMaps and the image, or a new version of them in the image.
-pub(super) fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     let was_in_image = has_jars_in_image(pair.old.value.pod_spec());
     let is_in_image = has_jars_in_image(pair.new.value.pod_spec());
     let is_moved = was_in_image != is_in_image;

@@ -3,8 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use super::directory::ensure_replaceable;
-use super::temp_file::{self, TempFile};
+use super::directory::{ensure_replaceable, write_contents};
 use super::{file_write_error, read_file};
 use crate::diagnostic::Diagnostics;
 use crate::render::BuildContext;
@@ -25,12 +24,5 @@ pub(crate) fn write_build_context(directory: &Path, context: &BuildContext) -> R
         ensure_replaceable(&directory.join(name), |_| is_ours, "was not written by `rmq`")?;
     }
 
-    temp_file::remove_stale(directory);
-    for (name, content) in files {
-        let path = directory.join(name);
-        let file = TempFile::write(directory, content);
-        let result = file.and_then(|file| file.persist(&path, |from, to| fs::rename(from, to)));
-        result.map_err(|error| file_write_error(&path, &error))?;
-    }
-    Ok(())
+    write_contents(directory, files)
 }

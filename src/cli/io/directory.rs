@@ -46,19 +46,29 @@ fn check_and_write_files(
 
 /// Writes the files into an existing directory, or into its existing subdirectories.
 pub(super) fn write_files(directory: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
+    write_contents(directory, files.iter().map(|file| (file.name.as_str(), file.text.as_bytes())))
+}
+
+/// Writes each name's content. No file is replaced until all contents are on the disk.
+pub(super) fn write_contents<'a>(
+    directory: &Path,
+    files: impl IntoIterator<Item = (&'a str, &'a [u8])>,
+) -> Result<(), Diagnostics> {
     temp_file::remove_stale(directory);
-    let temp_files = files.iter().map(|file| {
-        let write_error = |error| file_write_error(&directory.join(&file.name), &error);
-        TempFile::write(directory, &file.text).map(|temp_file| (file, temp_file)).map_err(write_error)
-    });
-    persist_all(directory, temp_files.collect::<Result<_, _>>()?)
+
+    let mut temp_files = Vec::new();
+    for (name, content) in files {
+        let temp_file = TempFile::write(directory, content);
+        temp_files.push((name, temp_file.map_err(|error| file_write_error(&directory.join(name), &error))?));
+    }
+    persist_all(directory, temp_files)
 }
 
 /// Renames all temporary files to their final names. If one rename fails, the others still run.
-fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> Result<(), Diagnostics> {
+fn persist_all(directory: &Path, temp_files: Vec<(&str, TempFile)>) -> Result<(), Diagnostics> {
     let total = temp_files.len();
-    let persist_or_failure = |(file, temp_file): (&ManifestFile, TempFile)| {
-        let path = directory.join(&file.name);
+    let persist_or_failure = |(name, temp_file): (&str, TempFile)| {
+        let path = directory.join(name);
         let result = temp_file.persist(&path, |from, to| fs::rename(from, to));
         result.err().map(|error| (path, error))
     };
