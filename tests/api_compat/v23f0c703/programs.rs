@@ -115,7 +115,5 @@ fn manual_example_matches_the_crate_doctest() {
         .filter_map(|line| line.strip_prefix("//!"))
         .fold(String::new(), |all, line| all + line.strip_prefix(' ').unwrap_or(line) + "\n");
     let program = tried.split("```").nth(1).unwrap();
-    for page in ["docs/commands.md", "docs/zh/commands.md"] {
-        assert!(read(page).contains(&format!("```rust{program}```")), "{page}");
-    }
+    assert!(read("docs/contributing/library.md").contains(&format!("```rust{program}```")));
 }
