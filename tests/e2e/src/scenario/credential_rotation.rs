@@ -57,6 +57,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     let mut old_traffic = start_traffic(client("orders", OLD_CREDENTIALS)?)?;
     old_traffic.await_acknowledgements()?;
+    old_traffic.record_fault("every workload restarts with the CA bundle")?;
+    runner.guide.run_steps(&["bundle"])?;
+    old_traffic.await_acknowledgements()?;
     old_traffic.record_fault("a certificate of another authority")?;
     runner.renew_certificate(&release, &new_ca)?;
     old_traffic.await_acknowledgements()?;
@@ -116,8 +119,11 @@ impl GuideRunner<'_> {
         let user = |name: &&str| json!({"name": name, "secret": format!("{name}-account"), "rules": rules});
         let users: Vec<Value> = users.iter().map(user).collect();
         let acl = json!({"enabled": true, "adminSecret": admin_secret, "users": users});
-        let rest = "topics: [{name: orders}, {name: payments}]\ntls: {enabled: true, secret: rocketmq-tls}\n";
-        self.write_file("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small_values))
+        let rest =
+            "topics: [{name: orders}, {name: payments}]\ntls: {enabled: true, secret: rocketmq-tls, verify: true}\n";
+        // The Dashboard's image cannot run here, so the guide would wait for its restart in vain.
+        let console = "console: {enabled: false}";
+        self.write_file("values.yaml", &format!("{}\n{rest}{console}\nacl: {acl}\n", self.small_values))
     }
 
     /// Signs a new certificate, writes `tls.crt` and `tls.key`, and returns the Secret data.
@@ -135,7 +141,8 @@ impl GuideRunner<'_> {
         let values = self.guide.shell.dir.join("values.yaml").display().to_string();
         let release = Release::prepare(self.testbed, NAMESPACE, &["-f", &values], |_| Ok(()))?;
         self.issue_certificate(&release, authority)?;
-        let create_tls_secret = "kubectl -n mq create secret tls rocketmq-tls --cert=tls.crt --key=tls.key";
+        self.write_file("ca.crt", &authority.certificate_pem()?)?;
+        let create_tls_secret = "kubectl -n mq create secret generic rocketmq-tls --type=kubernetes.io/tls --from-file=tls.crt,tls.key,ca.crt";
         self.guide.shell.run(create_tls_secret, EXIT_SUCCESS)?;
         release.add_secret("rocketmq-admin", &json!({"username": "admin", "password": "admin-12345"}))?;
         let [_, old_password] = OLD_CREDENTIALS;
