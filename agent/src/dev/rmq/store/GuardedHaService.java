@@ -36,6 +36,7 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
     private final MetadataGate metadata;
     private final CoveredProgress progress;
     private final DurableEpochFile epochFile;
+    private final StoreRepair repair;
     private final Field epochCache =
             ReplicationGuard.field(AutoSwitchHAService.class, "epochCache");
     final ReplicatedTimers timers;
@@ -53,6 +54,7 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
         config = store.getMessageStoreConfig();
         unfencedMinimum = config.getMinInSyncReplicas();
         epochFile = new DurableEpochFile(config.getStorePathEpochFile());
+        repair = new StoreRepair(store);
         timers =
                 new ReplicatedTimers(
                         broker.getRemotingServer().getDefaultProcessorPair().getObject1(),
@@ -110,6 +112,19 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
             PromptHaClient.install(this, brokerId, metadata);
         }
         return super.changeToSlave(master, epoch, brokerId);
+    }
+
+    /** Removes a partly replicated message, before an election or a new connection. */
+    @Override
+    public long truncateInvalidMsg() throws RocksDBException {
+        long previousEnd = store.getMaxPhyOffset();
+        long end = super.truncateInvalidMsg();
+        try {
+            repair.afterTruncation(previousEnd);
+        } catch (IllegalAccessException | IOException e) {
+            throw new IllegalStateException(e);
+        }
+        return end;
     }
 
     @Override

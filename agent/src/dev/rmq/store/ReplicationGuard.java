@@ -63,7 +63,9 @@ final class ReplicationGuard {
                         service, () -> popBuffer.getBufferedCKSize() >= maxCheckpoints);
         List<PutMessageHook> hooks = backgroundWrites(broker, service);
         PowerLossCheck powerLoss = PowerLossCheck.of(broker);
-        new StoreRepair(store).dropUnconfirmedEntries();
+        StoreRepair repair = new StoreRepair(store);
+        repair.dropUnconfirmedEntries();
+        repair.markQueuesUnflushed();
 
         for (RemotingServer each : Arrays.asList(server, broker.getFastRemotingServer())) {
             each.registerProcessor(

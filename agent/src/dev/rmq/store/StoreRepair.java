@@ -80,6 +80,22 @@ final class StoreRepair {
     }
 
     /**
+     * Truncation and recovery mark every remaining queue entry as flushed. The checkpoint would
+     * then pass entries that are only in the page cache, and a power loss would lose them for good.
+     */
+    void markQueuesUnflushed() throws IllegalAccessException {
+        for (ConsumeQueue queue : queues()) {
+            MappedFileQueue queueFiles = filesOf(queue);
+            MappedFile last = queueFiles.getLastMappedFile();
+            if (last != null) {
+                last.setFlushedPosition(0);
+                queueFiles.setFlushedWhere(
+                        Math.min(queueFiles.getFlushedWhere(), last.getFileFromOffset()));
+            }
+        }
+    }
+
+    /**
      * RocketMQ truncates the log and the queues in memory only. The next start would read the rest
      * again, and take it for messages of the new master.
      */
@@ -90,6 +106,7 @@ final class StoreRepair {
             return;
         }
 
+        markQueuesUnflushed();
         erase(log, (int) Math.min(previousEnd - log.getFileFromOffset(), log.getFileSize()));
         eraseEntriesFrom(end);
     }

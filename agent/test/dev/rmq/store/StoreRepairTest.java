@@ -1,13 +1,16 @@
 package dev.rmq.store;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -96,12 +99,50 @@ public class StoreRepairTest {
         assertNotEquals(expectedQueues(), storedQueues());
     }
 
+    @Test(timeout = 60_000)
+    public void queuesAreFlushedAfterATruncationAndAfterARestart() throws Exception {
+        truncateUnflushedQueue();
+        assertTrue(isFlushed());
+
+        restart();
+        assertTrue(isFlushed());
+    }
+
+    @Test(timeout = 60_000)
+    public void rocketMqNeverFlushesATruncatedQueue() throws Exception {
+        repairs = false;
+        truncateUnflushedQueue();
+        assertFalse(isFlushed());
+
+        restart();
+        assertFalse(isFlushed());
+    }
+
+    private void truncateUnflushedQueue() throws Exception {
+        start();
+        replicate(0);
+        replicate(1);
+        confirm();
+        truncate(1);
+    }
+
+    /**
+     * Flushes the first queue as before a checkpoint, and returns whether that reached the disk.
+     */
+    private boolean isFlushed() throws Exception {
+        ConsumeQueueInterface queue = store.findConsumeQueue("orders", 0);
+        queue.flush(0);
+        Object files = ReplicationGuard.field(ConsumeQueue.class, "mappedFileQueue").get(queue);
+        return ((MappedFileQueue) files).getLastMappedFile().getLastFlushTime() > 0;
+    }
+
     private void start() throws Exception {
         MessageStoreConfig config = new MessageStoreConfig();
         config.setStorePathRootDir(root.getRoot().getPath());
         config.setStorePathEpochFile(root.getRoot() + "/epochs");
         config.setMappedFileSizeCommitLog(1 << 20);
         config.setMappedFileSizeConsumeQueue(100);
+        config.setFlushIntervalConsumeQueue(600_000);
         config.setMaxHashSlotNum(100);
         config.setMaxIndexNum(1000);
         config.setHaListenPort(0);
@@ -113,7 +154,9 @@ public class StoreRepairTest {
         assertTrue(store.load());
         if (repairs) {
             StoreRepair.flushAfterKill(config.getStorePathRootDir());
-            new StoreRepair(store).dropUnconfirmedEntries();
+            StoreRepair repair = new StoreRepair(store);
+            repair.dropUnconfirmedEntries();
+            repair.markQueuesUnflushed();
         }
         store.start();
     }
