@@ -638,7 +638,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: eabb057df42af3b07bf307e68786595b003d28ac2ca404e2f570a074a8ccc71f
+  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
