@@ -22,7 +22,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "acl-sync",
-    description: "a cluster from rmq b9631158 switches to `acl.sync: prune`; users are then added, narrowed, given a \
+    description: "a cluster from rmq 15b44d42 switches to `acl.sync: prune`; users are then added, narrowed, given a \
             new password and removed, with no restart and no failed send of another user",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::Mixture("java-grpc")],
@@ -37,7 +37,7 @@ pub const BY_HELM: Scenario = Scenario {
     ..SCENARIO
 };
 
-/// What rmq b9631158 rendered for acl-replicated.yaml and small.yaml. Do not edit: it represents a live cluster.
+/// What rmq 15b44d42 rendered for acl-replicated.yaml and small.yaml. Do not edit: it represents a live cluster.
 const RELEASED_MANIFESTS: &str = "tests/e2e/released/acl-provider.yaml";
 const NAMESPACE: &str = "synced";
 

@@ -276,10 +276,10 @@ impl OnCall<'_> {
             .map(drop)
     }
 
-    /// Creates the ConfigMap with the agent of rmq ab1fae3b, and returns its name.
+    /// Creates the ConfigMap with the agent of rmq b9631158, and returns its name.
     fn create_old_agent(&self) -> Result<String> {
         let testbed = &self.release.testbed;
-        let manifests = fs::read_to_string(testbed.tools.project.join("tests/e2e/released/chaos-ab1fae3b.yaml"))?;
+        let manifests = fs::read_to_string(testbed.tools.project.join("tests/e2e/released/chaos.yaml"))?;
         let mut objects = parse_objects(testbed, NAMESPACE, &manifests.replace("namespace: chaos", "namespace: mq"))?;
         objects.retain(|object| object["binaryData"]["rmq-agent.jar"].is_string());
         let config_map = testbed.client().create(objects.first().context("no agent")?)?;

@@ -88,8 +88,8 @@ pub const PEAK_LOAD: Scenario = Scenario {
 
 pub const UPGRADED: Scenario = Scenario {
     name: "chaos-upgraded",
-    description: "`chaos` on a cluster that rmq ab1fae3b rendered, and that is first upgraded under the same load",
-    run: |harness, measured| run(harness, &Profile::upgrading(AB1FAE3B), measured),
+    description: "`chaos` on a cluster that rmq 15b44d42 rendered, and that is first upgraded under the same load",
+    run: |harness, measured| run(harness, &Profile::upgrading(LAST_RELEASE), measured),
     ..SHORT
 };
 
@@ -200,8 +200,8 @@ pub(super) struct Released {
     pub(super) loses_retries: bool,
 }
 
-const AB1FAE3B: Released =
-    Released { manifests: "tests/e2e/released/chaos-ab1fae3b.yaml", has_proxy_node: false, loses_retries: false };
+const LAST_RELEASE: Released =
+    Released { manifests: "tests/e2e/released/chaos-15b44d42.yaml", has_proxy_node: false, loses_retries: false };
 const B9631158: Released =
     Released { manifests: "tests/e2e/released/chaos.yaml", has_proxy_node: true, loses_retries: true };
 
