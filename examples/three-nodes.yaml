@@ -1,6 +1,6 @@
 # Three brokers on three nodes, for in-cluster and external clients. Brokers advertise names, as in the original chart.
 # Externally and in other namespaces, rocketmq-broker-0..2 must resolve to the nodes. Name servers need no DNS records.
-mode: dledger
+mode: dledger       # can lose acknowledged messages if several nodes lose power at once
 version: 4.9.7
 timezone: Asia/Shanghai
 

@@ -247,7 +247,7 @@ fn the_readme_shows_real_pods_and_a_real_finding() {
         assert_eq!(blocks[2].1.join(" ").split_whitespace().collect::<Vec<_>>().join(" "), pods.join(" "));
 
         let render = support::Invocation::new(env!("CARGO_BIN_EXE_rmq"), ["render", "-f", "-"]);
-        let error = render.stdin(values.replace("flushDiskType", "flushDiskTyp")).run().stderr;
+        let error = render.stdin(values.replace("enablePropertyFilter", "enablePropertyFilters")).run().stderr;
         assert!(blocks[3].1.iter().all(|line| error.contains(line.trim())), "{error}");
     }
 }

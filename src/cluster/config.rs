@@ -2,6 +2,7 @@
 
 use super::{Brokers, Cluster, ConfigEntry};
 use crate::rocketmq::keys::{ConfigFile, DefaultValue};
+use crate::values::Mode;
 
 /// The key without which brokers reject a topic of the type `mixed`.
 pub(crate) const MIXED_TOPICS_KEY: &str = "enableMixedMessageType";
@@ -49,11 +50,17 @@ impl Cluster {
         if let DefaultValue::Value(text) = self.keys.table.key(file, key)?.default { Some(text) } else { None }
     }
 
-    /// Returns the user's value for a broker.conf key, or else RocketMQ's default.
+    /// Returns the flush type that `rmq` renders unless the user sets one. DLedger ignores the key.
+    pub(crate) fn default_flush_type(&self) -> Option<(&'static str, &'static str)> {
+        (*self.mode != Mode::Dledger).then_some(("flushDiskType", "SYNC_FLUSH"))
+    }
+
+    /// Returns the user's value for a broker.conf key, or else the default flush type or RocketMQ's default.
     pub(crate) fn broker_setting(&self, key: &str) -> Option<&str> {
         self.brokers
             .config_entry(key)
             .map(|entry| entry.value.as_str())
+            .or_else(|| self.default_flush_type().filter(|(name, _)| *name == key).map(|(_, value)| value))
             .or_else(|| self.stock_default(ConfigFile::Broker, key))
     }
 

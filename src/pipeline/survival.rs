@@ -281,8 +281,8 @@ mod tests {
             ("broker: {acknowledge: oneCopy}", Failure::TwoNodes, Kept, NoElection),
             ("broker: {acknowledge: oneCopy}", named(&["rocketmq-broker-0", "rocketmq-broker-1"]), Kept, HeirGone),
             ("broker: {replicas: 2}", Failure::OneNode, Kept, TooFewLeft),
-            ("broker: {antiAffinity: none}", Failure::OneNode, Lost, TooFewLeft),
-            ("broker: {antiAffinity: none, config: {flushDiskType: SYNC_FLUSH}}", Failure::OneNode, Wait, TooFewLeft),
+            ("broker: {antiAffinity: none}", Failure::OneNode, Wait, TooFewLeft),
+            ("broker: {antiAffinity: none, config: {flushDiskType: ASYNC_FLUSH}}", Failure::OneNode, Lost, TooFewLeft),
             (
                 "{acceptKnownDataLoss: true, broker: {antiAffinity: none, persistence: {type: emptyDir}}}",
                 Failure::OneNode,
@@ -295,9 +295,9 @@ mod tests {
             ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", Failure::TwoNodes, Kept, TakenOver),
             ("mode: replicated", Failure::OneNode, Kept, NoHeir),
             ("mode: replicated", pod("broker-2"), Kept, MasterLeft),
-            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Failure::OneNode, Lost, NoHeir),
+            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Failure::OneNode, Wait, NoHeir),
             ("{mode: replicated, broker: {acknowledge: oneCopy}}", pod("broker-0"), Wait, NoHeir),
-            ("mode: standalone", Failure::OneNode, Lost, NoHeir),
+            ("mode: standalone", Failure::OneNode, Wait, NoHeir),
             ("mode: standalone", pod("broker-0"), Wait, NoHeir),
         ] {
             let outcome = outcome(values, &failure);

@@ -99,6 +99,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .into_iter()
         .flatten()
         .copied()
+        .chain(cluster.default_flush_type())
         .chain((*cluster.mode == Mode::Controller).then_some(CONSUMER_EXPIRY))
         .chain(cluster.proxies.is_some().then_some(ACK_QUEUE_WAIT))
         .chain(cluster.broker_pool_sizes())
@@ -179,7 +180,7 @@ const COMMON_BROKER_SETTINGS: [(&str, &str); 4] = [
     ("waitTimeMillsInSendQueue", "1000"),
 ];
 
-/// Makes a broker flush every message to disk within half a second.
+/// Makes a broker with `ASYNC_FLUSH` flush every message to disk within half a second.
 ///
 /// By default, RocketMQ checks twice a second, but leaves up to four pages unflushed for ten seconds. On a quiet topic,
 /// a power failure would lose all those messages. Under load, more than four pages are always dirty, so this setting

@@ -183,11 +183,13 @@ fn mode_description(mode: Mode) -> Localized {
              可以增加组数；分布在多个组上的主题始终可以写入。",
         ),
         Mode::Dledger => Localized(
-            "This is a RocketMQ 4.9.7 DLedger cluster: each broker group elects its own leader with Raft. On 5.2.0 \
+            "This is a RocketMQ 4.9.7 DLedger cluster: each broker group elects its own leader with Raft. It \
+             ignores `SYNC_FLUSH`, so it can lose acknowledged messages if several nodes lose power. On 5.2.0 \
              and later, this mode loses acknowledged messages after an unclean restart, so `rmq` rejects it. Use \
              `mode: controller` for new clusters. The two storage formats are incompatible: switching modes requires \
              migrating to a new cluster.",
-            "这是 4.9.7 的 DLedger 集群：基于 Raft，自动选主。从 5.2.0 起，该模式在非正常重启后会丢失已确认的消息，\
+            "这是 4.9.7 的 DLedger 集群：基于 Raft，自动选主。它会忽略 `SYNC_FLUSH`，多个节点同时断电时可能丢失已确认的消息。\
+             从 5.2.0 起，该模式在非正常重启后会丢失已确认的消息，\
              `rmq` 会拒绝。新集群请用 `mode: controller`；两者数据不互通，只能另建集群迁移。",
         ),
     }

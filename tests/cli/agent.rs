@@ -146,7 +146,7 @@ fn forwarding_is_rendered_only_if_requested_and_tested() {
 #[test]
 fn plan_judges_a_restart_by_the_pods_that_stop() {
     let [changed, changed_forward] = ["", ", rollout: {forward: true}"]
-        .map(|rest| format!("broker: {{config: {{flushDiskType: SYNC_FLUSH}}{rest}}}"));
+        .map(|rest| format!("broker: {{config: {{enablePropertyFilter: true}}{rest}}}"));
     for (old, new, clients, minutes) in [
         ("{}", changed.as_str(), "see `broker.rollout.forward`", 2),
         ("{}", FORWARD, "forwarding protects only later restarts", 2),

@@ -98,7 +98,7 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
     }
     // Without anti-affinity, one node may hold all brokers. A failing verdict words its condition differently.
     let condition = SPREAD_CONDITION.replace("holds only if", "assumes that");
-    let colocated_brokers = patch("broker", "{affinity: null}");
+    let colocated_brokers = patch("broker", "{affinity: null}") + "\nbroker: {config: {flushDiskType: ASYNC_FLUSH}}";
     assert_eq!(survives_verdict(&colocated_brokers, ""), (1, format!("{DATA_LOSS_VERDICT}{condition}")));
     let (_, pinned_report) = run_survives(pinned, "");
     assert!(pinned_report.contains("The worst case is the failure of node1."));
@@ -142,7 +142,7 @@ fn the_json_report_lists_the_assumptions_of_a_conditional_verdict() {
         r#""unknown-name" ["eu-west-1a"] true"#,
         r#""name-servers-spread" ["rocketmq-namesrv"] true"#,
         r#""in-sync" [] false"#,
-        r#""async-flush" [] false"#,
+        r#""sync-flush" [] false"#,
     ];
     assert_eq!(assumptions, expected);
 }
@@ -153,14 +153,18 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         ("{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}", "RMQ301"),
         ("{version: 5.3.3, acceptKnownDataLoss: true}", "RMQ405"),
         ("{acceptKnownDataLoss: true, broker: {persistence: {type: emptyDir}}}", "RMQ601"),
-        ("{mode: standalone, broker: {groups: 2}}", "before flushing them"),
-        ("{mode: replicated, broker: {acknowledge: oneCopy}}", "before flushing them"),
+        ("{mode: standalone, broker: {groups: 2, config: {flushDiskType: ASYNC_FLUSH}}}", "before flushing them"),
+        (
+            "{mode: replicated, broker: {acknowledge: oneCopy, config: {flushDiskType: ASYNC_FLUSH}}}",
+            "before flushing them",
+        ),
+        ("{agent: {enabled: false}, broker: {antiAffinity: none}}", "before flushing them"),
+        ("{mode: dledger, broker: {antiAffinity: none}}", "DLedger ignores `SYNC_FLUSH`"),
     ] {
         let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
     }
-    let synchronous = "{mode: standalone, broker: {config: {flushDiskType: SYNC_FLUSH}}}";
-    assert!(node_failure_verdict(synchronous).contains("some messages are unavailable until recovery"));
+    assert!(node_failure_verdict("mode: standalone").contains("some messages are unavailable until recovery"));
     let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
     assert_eq!(
         survives_verdict(accepted, "rocketmq-namesrv-0"),

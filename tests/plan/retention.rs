@@ -120,7 +120,7 @@ fn adding_the_derived_deletion_batch_size_restarts_no_broker() {
     let text = plan_text(&result);
     assert!(result.restarts.is_empty() && result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{text}");
     assert!(text.contains("takes effect only at their next restart") && text.contains("10 → 2"), "{text}");
-    let result = assess(&old, "broker: {config: {flushDiskType: SYNC_FLUSH}}");
+    let result = assess(&old, "broker: {config: {enablePropertyFilter: true}}");
     assert!(result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{}", plan_text(&result));
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
 }

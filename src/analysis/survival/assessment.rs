@@ -100,6 +100,8 @@ pub(crate) enum AssumptionKind {
     AsyncFlush,
     /// Brokers flush a message to disk before they acknowledge it.
     SyncFlush,
+    /// In controller mode without the agent, only the master flushes a message before it is acknowledged.
+    MasterFlush,
     /// DLedger brokers flush a message to disk after they acknowledge it.
     DledgerFlush,
     /// The flush mode of the brokers is unknown, and is assumed to be asynchronous.

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::analysis::lint::rules;
 use crate::cluster::Advertised;
+use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::model::Brokers;
 use crate::diagnostic::Code;
 use crate::rocketmq::Version;
@@ -45,6 +46,8 @@ impl LossCause {
 pub(super) enum FlushMode {
     /// The broker flushes a message before it acknowledges the message.
     Sync,
+    /// Only the master flushes a message before it is acknowledged, and a replica that lacks it can be elected.
+    MasterOnly,
     /// The broker flushes a message after it acknowledges the message.
     Async,
     /// A DLedger broker flushes a message after it acknowledges the message, regardless of `flushDiskType`.
@@ -60,7 +63,9 @@ pub(super) fn flush_mode(brokers: &Brokers) -> FlushMode {
     } else if brokers.config.is_err() {
         FlushMode::Unknown
     } else if types.peek().is_some() && types.all(|value| value == "SYNC_FLUSH") {
-        FlushMode::Sync
+        let (marker, expected) = GUARD_MARKER;
+        let replicas_flush = config_values(brokers, marker).any(|value| value == expected);
+        if brokers.has_mode(Mode::Controller) && !replicas_flush { FlushMode::MasterOnly } else { FlushMode::Sync }
     } else {
         FlushMode::Async
     }

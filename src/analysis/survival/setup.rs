@@ -9,7 +9,7 @@ use super::{Assessment, Assumption, AssumptionKind, Failure, Messages, NodeStatu
 use crate::analysis::lint::rules;
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::model::{Brokers, Known, Model, ModelSource, PodGroup};
-use crate::cluster::{Cluster, ExternalAddress, Role, naming};
+use crate::cluster::{Cluster, ConfigEntry, ExternalAddress, Role, naming};
 use crate::diagnostic::{Code, Diagnostics, Severity};
 use crate::values::{Mode, ServiceType};
 
@@ -57,8 +57,13 @@ impl From<Model> for Setup {
 impl From<&Cluster> for Setup {
     fn from(cluster: &Cluster) -> Self {
         let mut model = Model::from(cluster);
+        let flush_type = cluster.default_flush_type().filter(|(key, _)| cluster.brokers.config_entry(key).is_none());
+        let rendered = flush_type.into_iter().chain(cluster.expects_replication_guard().then_some(GUARD_MARKER));
+        let fact = |text: &str| cluster.mode.with(text.to_owned());
+        let mut entries = cluster.brokers.config_unchecked.clone();
+        entries.extend(rendered.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }));
         for brokers in &mut model.brokers {
-            brokers.config.iter_mut().for_each(|config| config.extend_from_slice(&cluster.brokers.config_unchecked));
+            brokers.config.iter_mut().for_each(|config| config.extend_from_slice(&entries));
         }
         let mut setup = Self::from(model).with_values(cluster);
         if let Some(zones) = cluster.zones() {
@@ -368,6 +373,7 @@ impl Setup {
         for brokers in self.model.brokers.iter().filter(|brokers| !brokers.teams.is_empty()) {
             let premise = match durability::flush_mode(brokers) {
                 FlushMode::Sync => AssumptionKind::SyncFlush,
+                FlushMode::MasterOnly => AssumptionKind::MasterFlush,
                 FlushMode::Async => AssumptionKind::AsyncFlush,
                 FlushMode::Dledger => AssumptionKind::DledgerFlush,
                 FlushMode::Unknown => AssumptionKind::UnknownFlush,

@@ -69,9 +69,14 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "`SYNC_FLUSH`: the master writes each message to disk before it acknowledges it.",
             "`SYNC_FLUSH`：主 Broker 先将消息刷盘，再返回确认。",
         ),
+        AssumptionKind::MasterFlush => Localized(
+            "`SYNC_FLUSH` without the agent: replicas confirm a message before they flush it. It can be lost if all \
+             brokers lose power, and a replica is elected.",
+            "`SYNC_FLUSH`，未启用 agent：从 Broker 先确认消息，再刷盘。如果所有 Broker 同时断电，且从 Broker 当选，消息可能丢失。",
+        ),
         AssumptionKind::DledgerFlush => Localized(
-            "DLedger always flushes asynchronously: a message can be lost if a quorum loses power at once.",
-            "DLedger 始终异步刷盘：多数派同时断电时可能丢失消息。",
+            "DLedger ignores `SYNC_FLUSH`: an acknowledged message can be lost if a quorum loses power at once.",
+            "DLedger 会忽略 `SYNC_FLUSH`：多数派同时断电时，已确认的消息可能丢失。",
         ),
         AssumptionKind::UnknownFlush => Localized(
             "`flushDiskType` could not be determined, so `ASYNC_FLUSH` is assumed.",

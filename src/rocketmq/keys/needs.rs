@@ -56,6 +56,8 @@ pub(crate) const NEEDS: &[(Setting, &[Need])] = &[
     (("enablePopBufferMerge", "true"), &[TIMERS]),
     (("enablePopBatchAck", "true"), &[Need::Setting(&[("enablePopBufferMerge", "true")])]),
     (("enablePopMessageThreshold", "true"), &[TIMERS]),
+    // With `SYNC_FLUSH`, RocketMQ 4 ignores the pool, and RocketMQ 5 holds each send until the pool's next commit.
+    (("transientStorePoolEnable", "true"), &[Need::Setting(&[("flushDiskType", "ASYNC_FLUSH")])]),
     (("traceTopicEnable", "true"), &[Need::Setting(&[("traceOn", "true")])]),
 ];
 

@@ -33,8 +33,9 @@ section! {
         "The replication mode, which determines what happens when a master fails. `controller`: automatic failover \
          within seconds. `replicated`: the group is read-only until its master returns. `standalone`: no replicas; \
          messages are unavailable until the broker returns. `dledger`: Raft-based failover for RocketMQ 4.9; the \
-         default if `version` is 4.x. Cannot be changed later. See docs/modes.md.",
-        "复制模式，决定主 Broker 故障时的行为。`controller`：几秒内自动故障切换。`replicated`：主 Broker 恢复前，该组只读。`standalone`：没有副本，Broker 恢复前无法读写。`dledger`：基于 Raft 的故障切换，用于 RocketMQ 4.9，`version` 为 4.x 时默认使用。之后不能更改：见 docs/zh/modes.md。";
+         default if `version` is 4.x. `dledger` acknowledges messages before it flushes them, so a power loss on \
+         several nodes can lose some. Cannot be changed later. See docs/modes.md.",
+        "复制模式，决定主 Broker 故障时的行为。`controller`：几秒内自动故障切换。`replicated`：主 Broker 恢复前，该组只读。`standalone`：没有副本，Broker 恢复前无法读写。`dledger`：基于 Raft 的故障切换，用于 RocketMQ 4.9，`version` 为 4.x 时默认使用。`dledger` 先确认消息再刷盘，多个节点同时断电时可能丢失消息。之后不能更改：见 docs/zh/modes.md。";
     "version" version: String = Kind::text("5.5.0", &format::VERSION),
         "The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to 4.9.7 with \
          `mode: dledger`. Pin it: a change restarts all Pods.",

@@ -652,6 +652,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -694,6 +695,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -736,6 +738,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -879,7 +882,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: cc16ed9704dfb8093c8f59e6b3abd4a5
+        rmq.dev/config-checksum: f25ca64b7c703157ed5ba219fdc84dba
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

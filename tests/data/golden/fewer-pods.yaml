@@ -424,6 +424,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -466,6 +467,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -508,6 +510,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -651,7 +654,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "4a3e25e2f50f6b8b73ee998ab38f2ece"
+        rmq.dev/config-checksum: db84ea26810d05b14d883d10eca7782e
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -859,6 +859,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -901,6 +902,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -943,6 +945,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -1209,7 +1212,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: a91c2ac6cdf16e2eaf5e8051762e5e2e
+        rmq.dev/config-checksum: eb1d64e54a39d1d61881c699daed3bc4
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

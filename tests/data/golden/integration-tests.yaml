@@ -309,6 +309,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -434,7 +435,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "65daf1a007d4b49e223ee29279bda5b7"
+        rmq.dev/config-checksum: f7ef36bb4a72baa977f6580b4673e8cd
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -744,6 +744,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -794,6 +795,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -844,6 +846,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
     haMaxTimeSlaveNotCatchup=5000
     haSendHeartbeatInterval=500
@@ -991,7 +994,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: dd806a03fa8fe3cc1c5ecdd2c591f89f
+        rmq.dev/config-checksum: cae86d866ae969339b375d4d789b7cfd
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -311,6 +311,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -343,6 +344,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -375,6 +377,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -513,7 +516,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "858c1ee4f8cf7712ff451010dac431d7"
+        rmq.dev/config-checksum: d3221ff957914a9f540519f003ebc508
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -786,6 +789,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -818,6 +822,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -850,6 +855,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -988,7 +994,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "32073289647462f8584433bf3ca57bc6"
+        rmq.dev/config-checksum: e98408b046c163378c6d19f1bd6e4dab
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -309,6 +309,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -432,7 +433,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: fc39f675c5ee42ce9fce670e5918ee42
+        rmq.dev/config-checksum: b5d605ac5a5b28475d7b8fd69a949b98
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -621,6 +622,7 @@ data:
     endTransactionThreadPoolNums=24
     fileReservedTime=72
     flushCommitLogLeastPages=0
+    flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
@@ -744,7 +746,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "9c3f2146cea6a4fa2298bc424304c8f0"
+        rmq.dev/config-checksum: e64e09a482d9ef5d3c4ece191b696f70
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
