@@ -23,7 +23,8 @@
 //! `tests/typed/src/example.rs` shows how.
 //!
 //! The types in their signatures are re-exported here. The other modules are hidden because they serve rmq's own front
-//! ends; `docs/ARCHITECTURE.md` describes them. Every released item keeps compiling at its released path.
+//! ends; `docs/ARCHITECTURE.md` describes them. Only the items of the example above, and `Rendered::to_typed`, are
+//! stable.
 //!
 //! **Invariant:** the library uses no files, clock, randomness, environment or network, so every build gives the same
 //! bytes for the same input. Only the `cli` and `sys` modules do I/O.
@@ -61,17 +62,13 @@ pub mod values;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod yaml;
 
-#[cfg(not(test))]
-mod compat;
 mod embedded;
 mod macros;
 
 #[doc(inline)]
 pub use {
     analysis::plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
-    analysis::status::{
-        Answers, BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, FailedRequests, Gap, Health, Status,
-    },
+    analysis::status::{Answers, BrokerGroupStatus, Check, CheckState, Health, Status},
     analysis::survival::{Assessment as SurvivalAssessment, Failure, Outcome},
     clients::addresses::{Address, addresses},
     clients::connectivity::{Answer, Connectivity},
@@ -86,7 +83,3 @@ pub use {
 
 pub use diagnostic::source::{SourceId, Sources};
 pub use diagnostic::{Diagnostic, Diagnostics, Report};
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use compat::root::*;

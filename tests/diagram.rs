@@ -6,9 +6,8 @@
 
 use std::path::Path;
 
-use rmq::analysis::survival::{Failure, Outcome, Sending, Setup, survive};
+use rmq::analysis::survival::{Failure, Outcome, Sending, Setup};
 use rmq::cluster::RequestedRelease;
-use rmq::cluster::model::Model;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::output::diagram::{Diagram, SvgOptions, Width, svg};
@@ -199,9 +198,10 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
 #[test]
 fn a_failed_node_is_shown_with_all_its_pods_down() {
     let diagram = diagram_from_values("");
-    let (failed, model) = (["node 2".to_owned()], model_from_values(""));
-    let outcome = survive(&model, &Failure::Named(failed.to_vec())).unwrap();
-    let image = wide_svg(&diagram.with_outcome(&failed, &model, Some(&outcome)));
+    let cluster = pipeline::cluster(&Sources::default(), &[], &RequestedRelease::default()).value.unwrap();
+    let failed = ["node 2".to_owned()];
+    let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Failure::Named(failed.to_vec())).unwrap();
+    let image = wide_svg(&diagram.with_assessment(&failed, Some(&assessment)));
     // The CSS class `gone` marks what has failed: these Pods and the header of their node.
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
     assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
@@ -224,13 +224,6 @@ fn failover_time_is_shown_only_for_measured_configurations() {
         let image = wide_svg(&diagram_from_values(values).with_assessment(&failed, Some(&assessment)));
         assert!(image.contains(pause), "{values}");
     }
-}
-
-fn model_from_values(text: &str) -> Model {
-    let mut sources = Sources::default();
-    let file = sources.add("values.yaml", text);
-    let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
-    Model::from(&report.value.unwrap())
 }
 
 #[test]

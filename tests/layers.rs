@@ -62,9 +62,9 @@ fn backticked_names(cell: &str) -> BTreeSet<String> {
     cell.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
-/// Returns the source of a file without comments and without the hidden re-export of `compat`.
+/// Returns the source of a file without comments.
 fn read_code(path: &str) -> String {
-    let is_code = |line: &&str| !line.trim_start().starts_with("//") && !line.starts_with("pub use crate::compat::");
+    let is_code = |line: &&str| !line.trim_start().starts_with("//");
     read(path).lines().filter(is_code).collect::<Vec<_>>().join("\n")
 }
 
@@ -142,20 +142,6 @@ fn assert_layers(table: &str, module_imports: BTreeMap<String, BTreeSet<String>>
         lower_modules,
         "left: src/, right: docs/ARCHITECTURE.md"
     );
-}
-
-#[test]
-fn only_compatibility_tests_use_legacy_modules() {
-    let legacy_modules: Vec<String> = read("src/compat/root.rs")
-        .lines()
-        .filter_map(|line| Some(line.strip_prefix("pub mod ")?.strip_suffix(" {")?.to_owned()))
-        .collect();
-    assert!(legacy_modules.iter().any(|module| module == "foreign"), "{legacy_modules:?}");
-    for path in files_under("", ".rs").iter().filter(|path| !path.starts_with("tests/api_compat/")) {
-        let used: Vec<String> =
-            identifiers_after(&read_code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
-        assert!(used.is_empty(), "{path} uses {used:?}");
-    }
 }
 
 #[test]

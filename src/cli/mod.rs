@@ -18,10 +18,6 @@ use std::process::ExitCode;
 pub use args::run;
 pub use io::{NoFileAccess, declare_no_file_access};
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cli::*;
-
 /// The name of the Helm plugin in plugin.yaml.
 const HELM_PLUGIN_NAME: &str = "rmq";
 /// The executable name that implies `post-render`. Helm starts a post-renderer without arguments.

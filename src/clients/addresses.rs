@@ -7,10 +7,6 @@ use crate::cluster::Role;
 use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 use crate::diagnostic::shell::shell_quote;
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::clients_addresses::*;
-
 /// A row of the address table: one listening port of a RocketMQ component.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -18,19 +14,19 @@ pub struct Address {
     /// The value of the label `app.kubernetes.io/component`.
     pub component: &'static str,
     /// The Pod name. If all Pods of a Service can serve the request, this is the Service name.
-    pub name: String,
+    pub(crate) name: String,
     /// The in-cluster `host:port`.
     pub inside: String,
     /// The host and port for external clients; `None` if the port is not exposed to them.
-    pub outside: Option<String>,
+    pub(crate) outside: Option<String>,
     /// The node or load balancer on which the firewall must allow the traffic.
     pub node: Option<ExternalPort>,
     /// The components or clients that connect.
-    pub source: &'static str,
+    pub(crate) source: &'static str,
     /// The purpose of the connection.
     pub purpose: &'static str,
     /// A shell command that tests whether the port is reachable.
-    pub test: String,
+    pub(crate) test: String,
 }
 
 /// A port of a node or a load balancer.
@@ -38,14 +34,14 @@ pub struct Address {
 #[serde(rename_all = "camelCase")]
 pub struct ExternalPort {
     /// The name of the node or the Service.
-    pub name: String,
+    pub(crate) name: String,
     /// The address, as specified in the values.
     pub address: String,
     /// The TCP port.
-    pub port: u32,
+    pub(crate) port: u32,
     /// True for a node; false for a load balancer.
     #[serde(skip)]
-    pub is_node: bool,
+    pub(crate) is_node: bool,
 }
 
 /// Returns every address of a cluster: name servers, brokers, console, metrics.

@@ -11,10 +11,6 @@ use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::macros::string_enum;
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::clients_hosts::*;
-
 string_enum! {
     /// The operating system of the client machine.
     Os {
@@ -29,7 +25,7 @@ string_enum! {
 
 impl Os {
     /// Returns the path of the hosts file.
-    pub fn path(self) -> &'static str {
+    pub(crate) fn path(self) -> &'static str {
         match self {
             Self::Linux | Self::Macos => "/etc/hosts",
             Self::Windows => r"C:\Windows\System32\drivers\etc\hosts",

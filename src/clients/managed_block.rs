@@ -9,14 +9,14 @@ use crate::diagnostic::{Diagnostic, code, msg};
 
 /// The two `#` comment lines that delimit a cluster's managed block.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Markers {
+pub(crate) struct Markers {
     begin: String,
     end: String,
 }
 
 /// The location of a cluster's managed block in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ManagedBlock {
+pub(crate) enum ManagedBlock {
     /// The text has no such block.
     Nowhere,
     /// The byte range of the block, including both marker lines and the final line break.
@@ -27,30 +27,30 @@ pub enum ManagedBlock {
 
 impl Markers {
     /// Returns the markers of a cluster.
-    pub fn new(release: &Release) -> Self {
+    pub(crate) fn new(release: &Release) -> Self {
         let id = format!("rmq {}/{}", release.namespace, release.name);
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
     /// Returns an info diagnostic for a file that has no managed block to remove.
-    pub fn nothing_to_remove(&self) -> Diagnostic {
+    pub(crate) fn nothing_to_remove(&self) -> Diagnostic {
         let message = msg!("nothing to remove for this cluster: marker `{}` not found", self.begin);
         let help = "pass the release name and namespace that you used to add the entries";
         Diagnostic::info(code::BROKEN_MARKERS, message).help(help)
     }
 
     /// Returns the opening marker.
-    pub fn begin(&self) -> &str {
+    pub(crate) fn begin(&self) -> &str {
         &self.begin
     }
 
     /// Returns the closing marker.
-    pub fn end(&self) -> &str {
+    pub(crate) fn end(&self) -> &str {
         &self.end
     }
 
     /// Wraps lines in the markers, and applies this indentation and line ending to each line.
-    pub fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
+    pub(crate) fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
         let block_lines = [&self.begin].into_iter().chain(lines).chain([&self.end]);
         let mut block = String::new();
         for line in block_lines {
@@ -68,7 +68,7 @@ impl Markers {
     /// # Errors
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
-    pub fn upsert(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
+    pub(crate) fn upsert(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
         let block = self.around(lines, "", line_end);
         let old = self.block_range(text)?.unwrap_or(text.len()..text.len());
@@ -88,7 +88,7 @@ impl Markers {
     /// # Errors
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
-    pub fn remove(&self, text: &str) -> Result<String, Range<usize>> {
+    pub(crate) fn remove(&self, text: &str) -> Result<String, Range<usize>> {
         let block = self.block_range(text)?;
         Ok(remove_range(text, block.map(|range| include_added_line_break(text, range))))
     }
@@ -103,7 +103,7 @@ impl Markers {
     }
 
     /// Finds the cluster's managed block in a text.
-    pub fn find(&self, text: &str) -> ManagedBlock {
+    pub(crate) fn find(&self, text: &str) -> ManagedBlock {
         let mut open: Option<Range<usize>> = None;
         let mut complete: Option<Range<usize>> = None;
         for (line, range) in lines(text) {
@@ -147,7 +147,7 @@ pub(crate) fn include_added_line_break(text: &str, block: Range<usize>) -> Range
 }
 
 /// Returns each line with its byte range. The range includes the line break.
-pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
     let mut start = 0;
     text.split_inclusive('\n').map(move |line| {
         let range = start..start + line.len();
@@ -157,7 +157,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
 }
 
 /// Returns the line ending that the first line of a text uses.
-pub fn line_end(text: &str) -> &'static str {
+pub(crate) fn line_end(text: &str) -> &'static str {
     match text.split_once('\n') {
         Some((first, _)) if first.ends_with('\r') => "\r\n",
         _ => "\n",

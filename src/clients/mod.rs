@@ -5,4 +5,4 @@ pub mod code;
 pub mod connectivity;
 pub mod coredns;
 pub mod hosts;
-pub mod managed_block;
+pub(crate) mod managed_block;

@@ -7,31 +7,31 @@ use crate::values::{Ingress, ServiceType};
 #[derive(Clone, Debug)]
 pub struct Console {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The number of replicas.
-    pub replicas: Fact<u32>,
+    pub(crate) replicas: Fact<u32>,
     /// The container port.
-    pub port: u16,
+    pub(crate) port: u16,
     /// The type of the Service.
-    pub service: Fact<ServiceType>,
+    pub(crate) service: Fact<ServiceType>,
     /// The node port, if the values set one.
-    pub node_port: Option<Fact<u16>>,
+    pub(crate) node_port: Option<Fact<u16>>,
     /// The Ingress, if the values set a host for it.
-    pub ingress: Option<Fact<Ingress>>,
+    pub(crate) ingress: Option<Fact<Ingress>>,
     /// How users authenticate.
-    pub login: Login,
+    pub(crate) login: Login,
     /// True if the user allows exposing the console without authentication.
-    pub open: bool,
+    pub(crate) open: bool,
 }
 
 impl Console {
     /// Returns true if the console is exposed outside the Kubernetes cluster.
-    pub fn is_outside(&self) -> bool {
+    pub(crate) fn is_outside(&self) -> bool {
         !self.publications().is_empty() || *self.service != ServiceType::ClusterIp
     }
 
     /// Returns true if RocketMQ Dashboard needs session affinity, because its replicas do not share login sessions.
-    pub fn has_sessions(&self) -> bool {
+    pub(crate) fn has_sessions(&self) -> bool {
         self.login != Login::Nobody && *self.replicas > 1
     }
 
@@ -44,7 +44,7 @@ impl Console {
 
 /// How RocketMQ Dashboard authenticates users.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Login {
+pub(crate) enum Login {
     /// No authentication: anyone who can reach the console has full access.
     Nobody,
     /// The users listed in the Secret with this name.

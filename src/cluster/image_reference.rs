@@ -1,15 +1,11 @@
 //! Rewrites image references for a mirror registry.
 
-pub use crate::values::schema::format::Reference;
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster_image_reference::*;
+pub(crate) use crate::values::schema::format::Reference;
 
 /// Replaces the registry of an image reference with the mirror `registry`.
 ///
 /// Returns the reference unchanged if `registry` is empty or the reference already uses it.
-pub fn mirrored(registry: &str, reference: &str) -> String {
+pub(crate) fn mirrored(registry: &str, reference: &str) -> String {
     let registry = registry.trim_end_matches('/');
     if registry.is_empty() || strip_registry(registry, reference).is_some() {
         return reference.to_owned();
@@ -20,6 +16,6 @@ pub fn mirrored(registry: &str, reference: &str) -> String {
 }
 
 /// Returns an image reference without its `registry/` prefix, or `None` if it uses another registry.
-pub fn strip_registry<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
+pub(crate) fn strip_registry<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
     reference.strip_prefix(registry)?.strip_prefix('/')
 }

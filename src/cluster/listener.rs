@@ -24,7 +24,7 @@ string_enum! {
 
 impl Listener {
     /// Returns true for a port that only RocketMQ's own servers use.
-    pub fn is_internal(self) -> bool {
+    pub(crate) fn is_internal(self) -> bool {
         matches!(self, Self::Replication | Self::Raft | Self::Controller)
     }
 }

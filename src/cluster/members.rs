@@ -21,7 +21,7 @@ string_enum! {
 #[derive(Clone, Debug)]
 pub struct BrokerGroup {
     /// The index of the group, from 0.
-    pub index: u32,
+    pub(crate) index: u32,
     /// The name of the StatefulSet.
     pub stateful_set: String,
     /// RocketMQ's `brokerName`, also the name of the Raft group.
@@ -29,11 +29,11 @@ pub struct BrokerGroup {
     /// How the group replicates messages.
     pub replication: Replication,
     /// `storePathRootDir`.
-    pub store_path: String,
+    pub(crate) store_path: String,
     /// The UID and GID that the containers run as.
-    pub uid: i64,
+    pub(crate) uid: i64,
     /// The replication or Raft port; unused in standalone mode. It is a `u32` so that overflow can be reported.
-    pub copy_port: u32,
+    pub(crate) copy_port: u32,
     /// The replicas, ordered by ordinal.
     pub members: Vec<Member>,
 }
@@ -59,15 +59,15 @@ pub struct Member {
     /// The name of the Pod.
     pub pod: String,
     /// The FQDN inside the Kubernetes cluster.
-    pub fqdn: String,
+    pub(crate) fqdn: String,
     /// The host that the broker advertises to clients (`brokerIP1`).
     pub advertised: String,
     /// The main port (`listenPort`). It is a `u32` so that a lint rule can report a number above 65535.
     pub port: u32,
     /// The index of the broker's node in `Cluster::nodes`; `None` if the values list too few nodes.
-    pub node: Option<usize>,
+    pub(crate) node: Option<usize>,
     /// The address that external clients connect to; `None` if the broker is not exposed or the address is unknown.
-    pub entrance: Option<ExternalAddress>,
+    pub(crate) entrance: Option<ExternalAddress>,
 }
 
 impl BrokerGroup {
@@ -87,7 +87,7 @@ impl BrokerGroup {
     }
 
     /// Returns a broker's VIP port, which the other replicas use to sync topics. Returns `None` in standalone mode.
-    pub fn vip_port(&self, member: &Member) -> Option<u32> {
+    pub(crate) fn vip_port(&self, member: &Member) -> Option<u32> {
         if matches!(self.replication, Replication::Standalone) {
             return None;
         }
@@ -96,7 +96,7 @@ impl BrokerGroup {
     }
 
     /// Returns true if all replicas listen on the same main port.
-    pub fn has_one_port(&self) -> bool {
+    pub(crate) fn has_one_port(&self) -> bool {
         self.members.windows(2).all(|pair| matches!(pair, [a, b] if a.port == b.port))
     }
 }

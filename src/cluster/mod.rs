@@ -14,13 +14,13 @@ pub(crate) mod config;
 mod console;
 mod encryption;
 mod external;
-pub mod image_reference;
+pub(crate) mod image_reference;
 mod listener;
 mod load_balancers;
 mod members;
 pub mod model;
 pub mod naming;
-pub mod node_ports;
+pub(crate) mod node_ports;
 pub(crate) mod publication;
 pub mod reach;
 mod resolve;
@@ -32,12 +32,15 @@ pub(crate) mod threads;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub use console::{Console, Login};
-pub use external::{External, ExternalAddress};
+pub use console::Console;
+pub(crate) use console::Login;
+pub use external::External;
+pub(crate) use external::ExternalAddress;
 pub use listener::Listener;
 pub use members::{Advertised, BrokerGroup, Member, Replication};
 pub(crate) use resolve::tls_secret_command;
-pub use resolve::{RequestedRelease, certificate_command, password_command, resolve, secret_command};
+pub use resolve::{RequestedRelease, resolve};
+pub(crate) use resolve::{certificate_command, password_command, secret_command};
 pub use role::Role;
 
 pub use crate::diagnostic::fact::Fact;
@@ -51,51 +54,48 @@ use crate::values::{
 };
 use crate::yaml::Node;
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster::*;
-
 /// The default `--service-node-port-range` of kube-apiserver.
-pub const DEFAULT_NODE_PORT_RANGE: PortRange = PortRange { first: 30000, last: 32767 };
+pub(crate) const DEFAULT_NODE_PORT_RANGE: PortRange = PortRange { first: 30000, last: 32767 };
 
 /// The name and namespace of a cluster, as in a Helm release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Release {
     /// The prefix of every object name.
-    pub name: String,
+    pub(crate) name: String,
     /// The Kubernetes namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
 }
 
 /// A RocketMQ cluster on Kubernetes.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_field_names, reason = "RocketMQ and Kubernetes each have their own cluster")]
 pub struct Cluster {
     /// The name and Kubernetes namespace.
-    pub release: Release,
+    pub(crate) release: Release,
     /// Extra labels for every object.
-    pub labels: StringMap,
+    pub(crate) labels: StringMap,
     /// Extra annotations for every object.
-    pub annotations: StringMap,
+    pub(crate) annotations: StringMap,
     /// RocketMQ's `brokerClusterName`.
-    pub cluster_name: String,
+    pub(crate) cluster_name: String,
     /// The replication mode of the broker groups.
-    pub mode: Fact<Mode>,
+    pub(crate) mode: Fact<Mode>,
     /// The RocketMQ version.
     pub version: Fact<Version>,
     /// The config keys that this version reads.
-    pub keys: KnownKeys,
+    pub(crate) keys: KnownKeys,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
-    pub accepts_data_loss: Fact<bool>,
+    pub(crate) accepts_data_loss: Fact<bool>,
     /// The image of name servers, brokers and tools.
-    pub image: Image,
+    pub(crate) image: Image,
     /// The time zone of all containers. Brokers interpret `deleteWhen` in this time zone.
-    pub timezone: String,
+    pub(crate) timezone: String,
     /// The DNS domain of the Kubernetes cluster.
-    pub cluster_domain: String,
+    pub(crate) cluster_domain: String,
     /// How CoreDNS is configured to resolve the advertised names.
-    pub dns_strategy: Fact<DnsStrategy>,
+    pub(crate) dns_strategy: Fact<DnsStrategy>,
     /// The Kubernetes nodes, in the order in which brokers are assigned to them.
-    pub nodes: Fact<Vec<ClusterNode>>,
+    pub(crate) nodes: Fact<Vec<ClusterNode>>,
     /// The settings for external clients.
     pub external: External,
     /// The name servers.
@@ -109,27 +109,27 @@ pub struct Cluster {
     /// The proxies, if enabled.
     pub proxies: Option<Proxies>,
     /// The ACL settings, if enabled.
-    pub acl: Option<Fact<Acl>>,
+    pub(crate) acl: Option<Fact<Acl>>,
     /// The TLS settings, if enabled.
-    pub tls: Option<Fact<Tls>>,
+    pub(crate) tls: Option<Fact<Tls>>,
     /// True if Pods set their UID and GID; otherwise the platform assigns them.
-    pub has_fixed_ids: bool,
+    pub(crate) has_fixed_ids: bool,
     /// True if NetworkPolicies restrict ingress to the required ports.
-    pub has_network_policies: bool,
+    pub(crate) has_network_policies: bool,
     /// The logging settings of RocketMQ's servers.
-    pub logs: Logs,
+    pub(crate) logs: Logs,
     /// RocketMQ Dashboard, if enabled.
     pub console: Option<Console>,
     /// The source of metrics.
     pub metrics: Metrics,
     /// The PodMonitor, the alerts and the Grafana dashboard.
-    pub monitoring: Monitoring,
+    pub(crate) monitoring: Monitoring,
     /// The Pod for running `mqadmin`, if enabled.
-    pub toolbox: Option<Process>,
+    pub(crate) toolbox: Option<Process>,
     /// The Job that produces and consumes a test message.
-    pub smoke_test: SmokeTest,
+    pub(crate) smoke_test: SmokeTest,
     /// The Job that creates topics and consumer groups, if the values declare any.
-    pub topics: Option<Topics>,
+    pub(crate) topics: Option<Topics>,
     /// The user's patches for individual objects.
     pub patches: Vec<Patch>,
 }
@@ -150,21 +150,21 @@ impl Cluster {
     }
 
     /// Returns true when a controller runs inside each name server.
-    pub fn has_embedded_controllers(&self) -> bool {
+    pub(crate) fn has_embedded_controllers(&self) -> bool {
         self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_none())
     }
 
     /// Returns the metrics port of a group's brokers, if they serve built-in metrics.
     ///
     /// On the host network each group needs its own port, because several groups can share a node.
-    pub fn metrics_port(&self, group: &BrokerGroup) -> Option<u32> {
+    pub(crate) fn metrics_port(&self, group: &BrokerGroup) -> Option<u32> {
         let Metrics::Brokers(port) = &self.metrics else { return None };
         let group_offset = if self.external.is_on_host_network() { group.index } else { 0 };
         Some(u32::from(*port) + group_offset)
     }
 
     /// Returns the image, resources and Pod settings of every enabled component.
-    pub fn processes(&self) -> impl Iterator<Item = &Process> {
+    pub(crate) fn processes(&self) -> impl Iterator<Item = &Process> {
         let exporter = match &self.metrics {
             Metrics::Exporter(exporter) => Some(&exporter.process),
             Metrics::None | Metrics::Brokers(_) => None,
@@ -183,15 +183,15 @@ impl Cluster {
 #[derive(Clone, Debug)]
 pub struct Process {
     /// The component's role.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The full image reference.
-    pub image: String,
+    pub(crate) image: String,
     /// The upstream image reference, before `image.registry` is applied.
-    pub origin: String,
+    pub(crate) origin: String,
     /// The container resources and JVM settings.
-    pub memory: Memory,
+    pub(crate) memory: Memory,
     /// The user's Pod settings, such as affinity and sidecars.
-    pub workload: Workload,
+    pub(crate) workload: Workload,
 }
 
 impl Process {
@@ -212,26 +212,26 @@ impl Process {
 
 /// The resources of a container and the settings of its JVM.
 #[derive(Clone, Debug, Default)]
-pub struct Memory {
+pub(crate) struct Memory {
     /// Requests and limits.
-    pub resources: Resources,
+    pub(crate) resources: Resources,
     /// The JVM settings; `None` if the image chooses them.
-    pub jvm: Option<Jvm>,
+    pub(crate) jvm: Option<Jvm>,
 }
 
 /// The RocketMQ image.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Image {
+pub(crate) struct Image {
     /// The full reference, mirror registry included.
-    pub reference: String,
+    pub(crate) reference: String,
     /// The upstream reference, before `image.registry` is applied.
-    pub origin: String,
+    pub(crate) origin: String,
     /// `ROCKETMQ_HOME` in the image.
-    pub home: String,
+    pub(crate) home: String,
     /// The `imagePullPolicy`.
-    pub pull_policy: String,
+    pub(crate) pull_policy: String,
     /// The `imagePullSecrets`, which apply to every image of the cluster.
-    pub pull_secrets: Vec<String>,
+    pub(crate) pull_secrets: Vec<String>,
 }
 
 impl Image {
@@ -245,46 +245,46 @@ impl Image {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterNode {
     /// The value of the node's label `kubernetes.io/hostname`.
-    pub name: Fact<String>,
+    pub(crate) name: Fact<String>,
     /// The address at which external clients reach the node.
     pub address: Fact<String>,
 }
 
 /// The memory settings and options of a JVM.
 #[derive(Clone, Debug)]
-pub struct Jvm {
+pub(crate) struct Jvm {
     /// The heap size in bytes.
-    pub heap: Fact<u64>,
+    pub(crate) heap: Fact<u64>,
     /// The direct memory limit in bytes, for components that use a lot of direct memory.
-    pub direct: Option<Fact<u64>>,
+    pub(crate) direct: Option<Fact<u64>>,
     /// Extra JVM options, appended to those that `rmq` sets.
-    pub options: Vec<String>,
+    pub(crate) options: Vec<String>,
 }
 
 /// Requests and limits of a container, by resource name.
 #[derive(Clone, Debug, Default)]
-pub struct Resources {
+pub(crate) struct Resources {
     /// The resource requests.
-    pub requests: BTreeMap<String, Fact<Quantity>>,
+    pub(crate) requests: BTreeMap<String, Fact<Quantity>>,
     /// The resource limits.
-    pub limits: BTreeMap<String, Fact<Quantity>>,
+    pub(crate) limits: BTreeMap<String, Fact<Quantity>>,
 }
 
 /// The name servers.
 #[derive(Clone, Debug)]
 pub struct NameServers {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The number of replicas.
-    pub replicas: Fact<u32>,
+    pub(crate) replicas: Fact<u32>,
     /// The container port.
-    pub port: Fact<u16>,
+    pub(crate) port: Fact<u16>,
     /// The node port of the first name server, if exposed by node port. Further name servers use consecutive ports.
     pub first_node_port: Option<Fact<u16>>,
     /// The in-cluster addresses of all name servers, as `host:port;host:port`.
     pub address_list: Arc<str>,
     /// The name servers of another cluster (`namesrv.join`), as `host:port`. Brokers also register with them.
-    pub joined: Vec<Fact<String>>,
+    pub(crate) joined: Vec<Fact<String>>,
 }
 
 /// The controllers: a Raft group that elects the master of each broker group.
@@ -293,96 +293,96 @@ pub struct Controllers {
     /// The image, resources and Pod settings; `None` if the controllers are embedded in the name servers.
     pub process: Option<Process>,
     /// The name of the StatefulSet that runs the controllers.
-    pub stateful_set: String,
+    pub(crate) stateful_set: String,
     /// The number of replicas.
-    pub replicas: Fact<u32>,
+    pub(crate) replicas: Fact<u32>,
     /// The Raft peers, as `n0-host:port;n1-host:port`. Each controller's ID is derived from its ordinal.
-    pub peers: Arc<str>,
+    pub(crate) peers: Arc<str>,
     /// The addresses that brokers connect to, as `host:port;host:port`.
     pub address_list: Arc<str>,
     /// The size of each controller's volume.
-    pub size: Quantity,
+    pub(crate) size: Quantity,
 }
 
 /// The settings shared by all broker groups.
 #[derive(Clone, Debug)]
 pub struct Brokers {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The number of brokers in each group.
     pub replicas: Fact<u32>,
     /// How many replicas must store a message before it is acknowledged.
-    pub acknowledge: Fact<Acknowledge>,
+    pub(crate) acknowledge: Fact<Acknowledge>,
     /// The number of groups.
-    pub groups: Fact<u32>,
+    pub(crate) groups: Fact<u32>,
     /// The main port (`listenPort`) of the first broker in the first group.
-    pub first_port: Fact<u32>,
+    pub(crate) first_port: Fact<u32>,
     /// The port offset between consecutive brokers of a group.
-    pub port_step: Fact<u16>,
+    pub(crate) port_step: Fact<u16>,
     /// The port offset between consecutive groups.
-    pub group_port_stride: Fact<u16>,
+    pub(crate) group_port_stride: Fact<u16>,
     /// The user's broker.conf entries, which are validated against the RocketMQ version.
-    pub config: Vec<ConfigEntry>,
+    pub(crate) config: Vec<ConfigEntry>,
     /// The user's unvalidated broker.conf entries, for a custom image.
-    pub config_unchecked: Vec<ConfigEntry>,
+    pub(crate) config_unchecked: Vec<ConfigEntry>,
     /// The name of a Secret with additional broker.conf entries. May be empty.
-    pub config_secret: String,
+    pub(crate) config_secret: String,
     /// Where messages are stored.
-    pub persistence: Fact<Persistence>,
+    pub(crate) persistence: Fact<Persistence>,
     /// The size of each broker's PVC in bytes, if the persistence type is `claim`.
-    pub claim_size: Option<Fact<u64>>,
+    pub(crate) claim_size: Option<Fact<u64>>,
     /// The Pod anti-affinity between the brokers of a group.
-    pub anti_affinity: Fact<AntiAffinity>,
+    pub(crate) anti_affinity: Fact<AntiAffinity>,
     /// Whether a config change restarts the brokers.
-    pub on_config_change: OnConfigChange,
+    pub(crate) on_config_change: OnConfigChange,
     /// The settings of the coordinator sidecar.
-    pub coordinator: Coordinator,
+    pub(crate) coordinator: Coordinator,
 }
 
 /// A key of broker.conf with its value.
 #[derive(Clone, Debug)]
-pub struct ConfigEntry {
+pub(crate) struct ConfigEntry {
     /// The key, with its location.
-    pub key: Fact<String>,
+    pub(crate) key: Fact<String>,
     /// The value as a string, with its location.
-    pub value: Fact<String>,
+    pub(crate) value: Fact<String>,
 }
 
 /// The config keys that a RocketMQ version reads.
 #[derive(Clone, Copy, Debug)]
-pub struct KnownKeys {
+pub(crate) struct KnownKeys {
     /// The table of keys.
-    pub table: Table,
+    pub(crate) table: Table,
     /// True if the table is for exactly this version. If false, a key missing from the table may still be valid.
-    pub exact: bool,
+    pub(crate) exact: bool,
 }
 
 /// The proxies. They are interchangeable: every replica can serve every client.
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The number of replicas.
-    pub replicas: Fact<u32>,
+    pub(crate) replicas: Fact<u32>,
     /// The gRPC node port, if the Service is of type NodePort.
     pub node_port: Option<Fact<u16>>,
     /// The remoting port. Proxies advertise the port that they listen on, so the node port has the same number.
-    pub remoting_port: Fact<u16>,
+    pub(crate) remoting_port: Fact<u16>,
     /// The type of the Service.
-    pub service: Fact<ServiceType>,
+    pub(crate) service: Fact<ServiceType>,
     /// The external address, for clients outside Kubernetes; `None` if it is unknown or the proxies are not exposed.
-    pub entrance: Option<ExternalAddress>,
+    pub(crate) entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
-    pub remoting_host: String,
+    pub(crate) remoting_host: String,
 }
 
 /// The logging settings of RocketMQ's servers.
 #[derive(Clone, Debug)]
-pub struct Logs {
+pub(crate) struct Logs {
     /// True when log lines also go to standard output.
-    pub stdout: bool,
+    pub(crate) stdout: bool,
     /// The size of the log volume in bytes.
-    pub size_limit: Fact<u64>,
+    pub(crate) size_limit: Fact<u64>,
 }
 
 /// The source of metrics.
@@ -398,42 +398,43 @@ pub enum Metrics {
 
 /// The objects for Prometheus and Grafana. Each is rendered only if it is enabled.
 #[derive(Clone, Debug)]
-pub struct Monitoring {
+pub(crate) struct Monitoring {
     /// The metrics port, if metrics are enabled.
-    pub port: Fact<u16>,
+    pub(crate) port: Fact<u16>,
     /// The PodMonitor.
-    pub pod_monitor: Fact<PodMonitor>,
+    pub(crate) pod_monitor: Fact<PodMonitor>,
     /// The PrometheusRule with the alerts.
-    pub alerts: Fact<Alerts>,
+    pub(crate) alerts: Fact<Alerts>,
     /// The Grafana dashboard.
-    pub dashboard: Fact<Dashboard>,
+    pub(crate) dashboard: Fact<Dashboard>,
 }
 
 /// The metrics exporter, for RocketMQ versions that have no built-in metrics.
 #[derive(Clone, Debug)]
 pub struct Exporter {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The container port.
-    pub port: u16,
+    pub(crate) port: u16,
 }
 
 /// The Job that produces and consumes a test message.
 #[derive(Clone, Debug)]
-pub struct SmokeTest {
+pub(crate) struct SmokeTest {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The time limit for the whole smoke test, in seconds.
-    pub timeout: u32,
+    pub(crate) timeout: u32,
 }
 
 /// The Job that creates topics and consumer groups.
 #[derive(Clone, Debug)]
-pub struct Topics {
+#[expect(clippy::struct_field_names, reason = "the Job is named after its main content")]
+pub(crate) struct Topics {
     /// The image, resources and Pod settings.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The topics.
-    pub topics: Vec<Topic>,
+    pub(crate) topics: Vec<Topic>,
     /// The consumer groups.
-    pub groups: Vec<ConsumerGroup>,
+    pub(crate) groups: Vec<ConsumerGroup>,
 }

@@ -2,21 +2,17 @@
 //!
 //! **Invariant:** no name depends on the number of groups or replicas, so scaling renames nothing.
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster_naming::*;
-
 /// The longest StatefulSet name whose Pods still get a valid `controller-revision-hash` label.
-pub const STATEFUL_SET_NAME_LIMIT: usize = 52;
+pub(crate) const STATEFUL_SET_NAME_LIMIT: usize = 52;
 
 /// The maximum length of a DNS label, and therefore of a Service name, a label value and a Job name.
-pub const LABEL_LIMIT: usize = 63;
+pub(crate) const LABEL_LIMIT: usize = 63;
 
 /// The mount path of the config files.
-pub const CONFIG_DIR: &str = "/etc/rocketmq";
+pub(crate) const CONFIG_DIR: &str = "/etc/rocketmq";
 
 /// The mount path of the config files after an init container has merged them with Secrets.
-pub const MERGED_CONFIG_DIR: &str = "/run/rocketmq";
+pub(crate) const MERGED_CONFIG_DIR: &str = "/run/rocketmq";
 
 /// The default mount path of the agent.
 pub(crate) const AGENT_DIR: &str = "/opt/rmq-agent";
@@ -64,7 +60,7 @@ pub(crate) const CA_VARIABLE: &str = "RMQ_TLS_CA";
 pub(crate) const CONFIG_MAP_V2_SUFFIX: &str = "-v2";
 
 /// The length of the content hash in a Job's name.
-pub const CONTENT_HASH_LENGTH: usize = 6;
+pub(crate) const CONTENT_HASH_LENGTH: usize = 6;
 
 /// Defines functions that append a fixed suffix to the release name.
 macro_rules! suffixed {
@@ -105,7 +101,7 @@ pub(crate) fn acl_sync(release: &str) -> String {
 }
 
 /// Returns the name of a broker group's StatefulSet. The first group has no index in its name.
-pub fn broker_group(release: &str, group: u32) -> String {
+pub(crate) fn broker_group(release: &str, group: u32) -> String {
     match group {
         0 => format!("{release}-broker"),
         _ => format!("{release}-broker-g{group}"),
@@ -113,12 +109,12 @@ pub fn broker_group(release: &str, group: u32) -> String {
 }
 
 /// Returns the name of a StatefulSet's Pod.
-pub fn pod(stateful_set: &str, ordinal: u32) -> String {
+pub(crate) fn pod(stateful_set: &str, ordinal: u32) -> String {
     format!("{stateful_set}-{ordinal}")
 }
 
 /// Returns the name of a StatefulSet's headless Service.
-pub fn headless(stateful_set: &str) -> String {
+pub(crate) fn headless(stateful_set: &str) -> String {
     format!("{stateful_set}-headless")
 }
 
@@ -126,7 +122,7 @@ pub fn headless(stateful_set: &str) -> String {
 ///
 /// The mode is part of the StatefulSet's immutable selector, so the API server rejects a mode change. A separate
 /// ConfigMap per mode keeps such a failed apply from overwriting the config of the running Pods.
-pub fn config(stateful_set: &str, suffix: &str) -> String {
+pub(crate) fn config(stateful_set: &str, suffix: &str) -> String {
     let separator = if suffix.is_empty() { "" } else { "-" };
     format!("{stateful_set}-config{separator}{suffix}")
 }
@@ -153,41 +149,41 @@ pub(crate) fn acl_provider_config_map(release: &str, content_hash: &str) -> Stri
 }
 
 /// Returns the name of the smoke test Job. A Job is immutable, so its name includes a content hash.
-pub fn smoke_test(release: &str, content_hash: &str) -> String {
+pub(crate) fn smoke_test(release: &str, content_hash: &str) -> String {
     format!("{release}-smoke-test-{content_hash}")
 }
 
 /// Returns the name of the Job that creates topics. A Job is immutable, so its name includes a content hash.
-pub fn topics(release: &str, content_hash: &str) -> String {
+pub(crate) fn topics(release: &str, content_hash: &str) -> String {
     format!("{release}-topics-{content_hash}")
 }
 
 /// Returns the name of the PVC that a StatefulSet creates for one Pod.
-pub fn claim(claim_template: &str, pod: &str) -> String {
+pub(crate) fn claim(claim_template: &str, pod: &str) -> String {
     format!("{claim_template}-{pod}")
 }
 
 /// Returns the name of a Pod's local PV. PVs are cluster-scoped, so the name includes the namespace.
-pub fn local_volume(namespace: &str, pod: &str) -> String {
+pub(crate) fn local_volume(namespace: &str, pod: &str) -> String {
     format!("{namespace}-{pod}-store")
 }
 
 /// Returns the DNS name that a headless Service gives a Pod.
-pub fn pod_fqdn(pod: &str, headless: &str, namespace: &str, cluster_domain: &str) -> String {
+pub(crate) fn pod_fqdn(pod: &str, headless: &str, namespace: &str, cluster_domain: &str) -> String {
     format!("{pod}.{headless}.{namespace}.svc.{cluster_domain}")
 }
 
 /// Returns the DNS name of a Service.
-pub fn service_fqdn(service: &str, namespace: &str, cluster_domain: &str) -> String {
+pub(crate) fn service_fqdn(service: &str, namespace: &str, cluster_domain: &str) -> String {
     format!("{service}.{namespace}.svc.{cluster_domain}")
 }
 
 /// Returns the DNS name of a Pod for external clients.
-pub fn external_name(pod: &str, domain: &str) -> String {
+pub(crate) fn external_name(pod: &str, domain: &str) -> String {
     if domain.is_empty() { pod.to_owned() } else { format!("{pod}.{domain}") }
 }
 
 /// Returns the path of a Pod's store directory on its node.
-pub fn node_directory(base_dir: &str, namespace: &str, pod: &str) -> String {
+pub(crate) fn node_directory(base_dir: &str, namespace: &str, pod: &str) -> String {
     format!("{}/{namespace}/{pod}", base_dir.trim_end_matches('/'))
 }

@@ -64,7 +64,7 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
 }
 
 /// Returns each node port with the path of the field that sets it. The cluster must be valid.
-pub fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
+pub(crate) fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
     let ports = node_ports(cluster).into_iter().map(|node_port| node_port.port);
     let number_and_field = |port: Fact<u32>| {
         let number = u16::try_from(port.value).ok()?;
@@ -74,7 +74,7 @@ pub fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
 }
 
 /// Returns true if at least one node port is in the configured range but outside the default range of kube-apiserver.
-pub fn needs_other_range(cluster: &Cluster) -> bool {
+pub(crate) fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 
     let is_outside_default = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);

@@ -21,7 +21,7 @@ pub struct Message {
 
 /// The argument for one placeholder of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum MessageArg {
+pub(crate) enum MessageArg {
     /// A name, a number or user input.
     Text(String),
     /// A nested message.
@@ -33,7 +33,7 @@ const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
-    pub fn new(template: &'static str, mut arguments: Vec<MessageArg>) -> Self {
+    pub(crate) fn new(template: &'static str, mut arguments: Vec<MessageArg>) -> Self {
         let mut english = String::new();
         super::template::walk(template, &mut |text, index| {
             english += text;
@@ -67,7 +67,7 @@ impl Message {
     }
 
     /// Returns the template, with `{}` for each argument.
-    pub fn template(&self) -> &str {
+    pub(crate) fn template(&self) -> &str {
         self.template.unwrap_or(&self.english)
     }
 
@@ -88,7 +88,7 @@ impl Message {
     }
 
     /// Returns the arguments, in the order of the placeholders.
-    pub fn args(&self) -> &[MessageArg] {
+    pub(crate) fn args(&self) -> &[MessageArg] {
         &self.args
     }
 }
@@ -113,13 +113,6 @@ impl Deref for Message {
 impl AsRef<str> for Message {
     fn as_ref(&self) -> &str {
         self
-    }
-}
-
-/// Allows `message == "text"`, for compatibility: some public fields had the type `String` in the first release.
-impl PartialEq<&str> for Message {
-    fn eq(&self, other: &&str) -> bool {
-        self.as_str() == *other
     }
 }
 
@@ -168,19 +161,16 @@ impl From<&Self> for Message {
 
 /// Wraps an argument of `msg!`, so that method resolution picks the conversion by type (autoref specialization). A
 /// `Message` stays a nested message. Every other type is formatted with `Display`.
-#[doc(hidden)]
-pub struct ArgWrapper<T>(pub T);
+pub(crate) struct ArgWrapper<T>(pub T);
 
 /// Converts a `msg!` argument that is itself a `Message`.
-#[doc(hidden)]
-pub trait MessageToArg {
+pub(crate) trait MessageToArg {
     /// Returns the argument that fills one `{}` placeholder (a "gap"), as a nested message.
     fn gap(&self) -> MessageArg;
 }
 
 /// Converts a `msg!` argument that implements `Display`.
-#[doc(hidden)]
-pub trait DisplayToArg {
+pub(crate) trait DisplayToArg {
     /// Returns the argument that fills one `{}` placeholder (a "gap"), as formatted text.
     fn gap(&self) -> MessageArg;
 }

@@ -17,17 +17,14 @@ pub(crate) mod template;
 
 pub use code::Code;
 pub use edit::Edit;
+pub use message::Message;
+pub(crate) use message::MessageArg;
 pub(crate) use message::msg;
-pub use message::{Message, MessageArg};
-pub use suggest::nearest;
+pub(crate) use suggest::nearest;
 
 use crate::diagnostic::redact::{TextKind, hide};
 use crate::diagnostic::source::Location;
 use crate::macros::string_enum;
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::diagnostic::*;
 
 string_enum! {
     /// The severity of a diagnostic.
@@ -78,7 +75,7 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     /// Creates a diagnostic without location, notes or help.
-    pub fn new(severity: Severity, code: Code, message: impl Into<Message>) -> Self {
+    pub(crate) fn new(severity: Severity, code: Code, message: impl Into<Message>) -> Self {
         let message = message.into();
         Self {
             code,
@@ -96,37 +93,37 @@ impl Diagnostic {
     }
 
     /// Creates an error.
-    pub fn error(code: Code, message: impl Into<Message>) -> Self {
+    pub(crate) fn error(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Error, code, message)
     }
 
     /// Creates a warning.
-    pub fn warning(code: Code, message: impl Into<Message>) -> Self {
+    pub(crate) fn warning(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Warning, code, message)
     }
 
     /// Creates an info diagnostic.
-    pub fn info(code: Code, message: impl Into<Message>) -> Self {
+    pub(crate) fn info(code: Code, message: impl Into<Message>) -> Self {
         Self::new(Severity::Info, code, message)
     }
 
     /// Sets the primary location.
     #[must_use]
-    pub fn at(mut self, location: impl Into<Option<Location>>) -> Self {
+    pub(crate) fn at(mut self, location: impl Into<Option<Location>>) -> Self {
         self.location = location.into();
         self
     }
 
     /// Sets the field path.
     #[must_use]
-    pub fn path(mut self, path: impl Into<String>) -> Self {
+    pub(crate) fn path(mut self, path: impl Into<String>) -> Self {
         self.path = Some(hide(&path.into(), TextKind::Value));
         self
     }
 
     /// Adds a secondary location. Does nothing if `location` is `None`.
     #[must_use]
-    pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Message>) -> Self {
+    pub(crate) fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Message>) -> Self {
         if let Some(location) = location.into() {
             let text = self.record_for_translation(text);
             self.labels.push(Label { location, text });
@@ -136,7 +133,7 @@ impl Diagnostic {
 
     /// Adds a note.
     #[must_use]
-    pub fn note(mut self, note: impl Into<Message>) -> Self {
+    pub(crate) fn note(mut self, note: impl Into<Message>) -> Self {
         let note = self.record_for_translation(note);
         self.notes.push(note);
         self
@@ -144,14 +141,14 @@ impl Diagnostic {
 
     /// Sets the help text.
     #[must_use]
-    pub fn help(mut self, help: impl Into<Message>) -> Self {
+    pub(crate) fn help(mut self, help: impl Into<Message>) -> Self {
         self.help = Some(self.record_for_translation(help));
         self
     }
 
     /// Replaces the message.
     #[must_use]
-    pub fn with_message(mut self, message: impl Into<Message>) -> Self {
+    pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
         self.message = self.record_for_translation(message);
         self
     }
@@ -166,7 +163,7 @@ impl Diagnostic {
 
     /// Prevents all output formats from printing the source lines of this diagnostic.
     #[must_use]
-    pub fn secret(mut self) -> Self {
+    pub(crate) fn secret(mut self) -> Self {
         self.secret = true;
         self
     }
@@ -205,7 +202,7 @@ impl Diagnostics {
     }
 
     /// Keeps only the diagnostics that match the predicate.
-    pub fn retain(&mut self, predicate: impl Fn(&Diagnostic) -> bool) {
+    pub(crate) fn retain(&mut self, predicate: impl Fn(&Diagnostic) -> bool) {
         self.list.retain(predicate);
     }
 
@@ -285,7 +282,7 @@ impl<T> Report<T> {
     }
 
     /// Moves this report's diagnostics into `diagnostics`, and returns the result.
-    pub fn take(self, diagnostics: &mut Diagnostics) -> Option<T> {
+    pub(crate) fn take(self, diagnostics: &mut Diagnostics) -> Option<T> {
         diagnostics.extend(self.diagnostics);
         self.value
     }

@@ -20,7 +20,7 @@ pub struct Span {
     /// The offset of the first byte.
     pub start: u32,
     /// The offset after the last byte; equal to `start` for an empty span.
-    pub end: u32,
+    pub(crate) end: u32,
 }
 
 impl Span {
@@ -44,10 +44,6 @@ pub struct Location {
     /// The byte range in the source.
     pub span: Span,
 }
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::diagnostic_source::*;
 
 /// A 1-based line and column. The column counts characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -82,21 +78,21 @@ impl Source {
 
 /// An index of the line starts in a source, for looking up many positions.
 #[derive(Clone, Debug)]
-pub struct LineIndex<'a> {
+pub(crate) struct LineIndex<'a> {
     text: &'a str,
     line_starts: Vec<usize>,
 }
 
 impl<'a> LineIndex<'a> {
     /// Builds the index for a source.
-    pub fn new(source: &'a Source) -> Self {
+    pub(crate) fn new(source: &'a Source) -> Self {
         let text = source.text.as_str();
         let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
         Self { text, line_starts }
     }
 
     /// Returns the same result as [`Source::position`], by binary search.
-    pub fn position(&self, offset: u32) -> Position {
+    pub(crate) fn position(&self, offset: u32) -> Position {
         let end = self.text.floor_char_boundary(offset as usize);
         let line = self.line_starts.partition_point(|start| *start <= end);
         let start = line.checked_sub(1).and_then(|line| self.line_starts.get(line)).copied().unwrap_or_default();

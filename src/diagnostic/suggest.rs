@@ -3,7 +3,7 @@
 /// Returns the candidate that is closest to `name`, if it is close enough for `name` to be a typo.
 ///
 /// A case change counts as half an edit, and a transposition as one. At most a third of the word may differ.
-pub fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     // The limit is in half edits: a third of the characters, but at least one edit and at most four.
     let limit = (name.chars().count() * 2 / 3).clamp(2, 8);
     candidates

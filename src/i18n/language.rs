@@ -19,7 +19,7 @@ pub struct Localized(pub &'static str, pub &'static str);
 
 impl Localized {
     /// Returns the text in a language.
-    pub fn text(self, language: Language) -> &'static str {
+    pub(crate) fn text(self, language: Language) -> &'static str {
         language.pick(self.0, self.1)
     }
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod admission;
 pub(crate) mod cidr;
-pub mod digest;
+pub(crate) mod digest;
 pub(crate) mod dns;
 pub mod documents;
 pub(crate) mod json;

@@ -7,14 +7,14 @@ use serde::{Deserialize, Serialize};
 #[serde(try_from = "String", into = "String")]
 pub struct PortRange {
     /// The lowest port.
-    pub first: u16,
+    pub(crate) first: u16,
     /// The highest port: never below `first`.
-    pub last: u16,
+    pub(crate) last: u16,
 }
 
 impl PortRange {
     /// Parses `A-B`, where both are non-zero ports and A is not greater than B.
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let (first, last) = text.split_once('-')?;
         // Check for digits first, because `parse` would also accept a leading `+`.
         let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -26,7 +26,7 @@ impl PortRange {
     }
 
     /// Returns true if the port is in the range.
-    pub fn contains(self, port: u16) -> bool {
+    pub(crate) fn contains(self, port: u16) -> bool {
         (self.first..=self.last).contains(&port)
     }
 }

@@ -22,23 +22,23 @@ impl Quantity {
     /// Parses a quantity. Returns `None` if the text is invalid or negative.
     ///
     /// The amount is rounded up to milli-units, as Kubernetes does when it stores a quantity.
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let milli = parse_milli(text)?;
         Some(Self { text: text.to_owned(), milli })
     }
 
     /// Returns the quantity as it was written.
-    pub fn as_str(&self) -> &str {
+    pub(crate) fn as_str(&self) -> &str {
         &self.text
     }
 
     /// Returns the amount in whole units (bytes, CPUs), rounded up.
-    pub fn units(&self) -> u64 {
+    pub(crate) fn units(&self) -> u64 {
         u64::try_from(self.milli.div_ceil(1000)).unwrap_or(u64::MAX)
     }
 
     /// Returns the amount in milli-units, rounded up.
-    pub fn milli(&self) -> u64 {
+    pub(crate) fn milli(&self) -> u64 {
         u64::try_from(self.milli).unwrap_or(u64::MAX)
     }
 }

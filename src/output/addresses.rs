@@ -5,7 +5,7 @@ use unicode_width::UnicodeWidthStr as _;
 use crate::diagnostic::msg;
 use serde::Serialize;
 
-use super::translator::{Translate, Translator};
+use super::translator::Translator;
 use super::{escape, json, one_line};
 use crate::clients::addresses::{Address, ExternalPort};
 
@@ -15,13 +15,7 @@ const EMPTY_CELL: &str = "-";
 const ANY_NODE: &str = "any node";
 
 /// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
-pub fn table(addresses: &[Address], translate: Translate) -> String {
-    table_in(addresses, Translator::from_text(translate))
-}
-
-/// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
-/// Unlike [`table`], this also translates messages that have arguments.
-pub fn table_in(addresses: &[Address], translator: Translator) -> String {
+pub fn table(addresses: &[Address], translator: Translator) -> String {
     let translate_text = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
     let title = translator.message(&if suffix.is_empty() {
@@ -149,13 +143,7 @@ pub fn json(addresses: &[Address]) -> String {
 }
 
 /// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
-pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
-    firewalld_in(addresses, Translator::from_text(translate))
-}
-
-/// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
-/// Unlike [`firewalld`], this also translates messages that have arguments.
-pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
+pub fn firewalld(addresses: &[Address], translator: Translator) -> String {
     let mut nodes: Vec<(&ExternalPort, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(with_node_port) {
         match nodes.iter_mut().find(|(known, _)| known.name == node.name) {

@@ -10,7 +10,7 @@ const CONTEXT_LINES: usize = 3;
 
 /// Returns the diff between two versions of the file `name`. It is empty if they are equal.
 /// Secrets are masked, and control characters are replaced.
-pub fn unified(name: &str, before: &str, after: &str) -> String {
+pub(crate) fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);
     let (old, new) = (format!("{name} (current)"), format!("{name} (merged)"));

@@ -1,7 +1,7 @@
 //! Formats the images of a cluster as a table, or as commands that mirror them to a private registry.
 
 use super::addresses::format_table;
-use super::translator::{Translate, Translator};
+use super::translator::Translator;
 use crate::cluster::image_reference::{Reference, mirrored};
 use crate::macros::string_enum;
 use crate::pipeline::ImageUse;
@@ -21,8 +21,8 @@ string_enum! {
 }
 
 /// Returns a table with one row per image: its reference, its type (tag or digest), and the components that use it.
-pub fn table(images: &[ImageUse], translate: Translate) -> String {
-    let translate_text = |english: &str| Translator::from_text(translate).translate_text(english);
+pub fn table(images: &[ImageUse], translator: Translator) -> String {
+    let translate_text = |english: &str| translator.translate_text(english);
     let row = |image: &ImageUse| {
         let kind = translate_text(if is_pinned(&image.reference) { "digest" } else { "tag" });
         // Pad to the length of `digest`, so the column has the same width even if all images use tags.
@@ -119,7 +119,7 @@ mod tests {
     #[test]
     fn the_table_shows_which_images_are_pinned() {
         let images = [image("apache/rocketmq:4.9.7", "apache/rocketmq:4.9.7"), image("a@sha256:0", "a@sha256:0")];
-        insta::assert_snapshot!(table(&images, |_| None), @r"
+        insta::assert_snapshot!(table(&images, Translator::ENGLISH), @r"
         IMAGE                  TYPE    USED BY
         apache/rocketmq:4.9.7  tag     broker
         a@sha256:0             digest  broker

@@ -6,37 +6,33 @@ use super::positions::Positions;
 use crate::diagnostic::source::{Location, Position, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Label, Message, MessageArg};
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::output_json::*;
-
 /// One diagnostic. Optional fields are omitted instead of being `null`.
 #[derive(Debug, Serialize)]
 pub struct Finding<'a> {
     /// The stable code, such as `RMQ010`.
-    pub code: String,
+    pub(crate) code: String,
     /// The readable name of the code, such as `unknown-key`.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// `error`, `warning` or `info`.
-    pub severity: &'static str,
+    pub(crate) severity: &'static str,
     /// The English message.
-    pub message: &'a str,
+    pub(crate) message: &'a str,
     /// The primary source location of the diagnostic.
     #[serde(flatten)]
-    pub place: Option<FileLocation<'a>>,
+    pub(crate) place: Option<FileLocation<'a>>,
     /// The field path, in the API server's notation.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub path: Option<&'a str>,
+    pub(crate) path: Option<&'a str>,
     /// Secondary locations.
-    pub labels: Vec<Note<'a>>,
+    pub(crate) labels: Vec<Note<'a>>,
     /// Additional explanations, printed as `note:` lines in the text format.
-    pub notes: &'a [String],
+    pub(crate) notes: &'a [String],
     /// How to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub help: Option<&'a str>,
+    pub(crate) help: Option<&'a str>,
     /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub edit: Option<Edit<'a>>,
+    pub(crate) edit: Option<Edit<'a>>,
     /// The message, notes and help, each split into a template and its arguments so that front ends can translate it.
     /// Texts without arguments are omitted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -64,31 +60,31 @@ enum ArgEntry<'a> {
 
 /// A source location. `line` and `column` are 1-based and count characters; `offset` and `end` are UTF-8 byte offsets.
 #[derive(Debug, Serialize)]
-pub struct FileLocation<'a> {
+pub(crate) struct FileLocation<'a> {
     /// The name of the source.
-    pub file: &'a str,
+    pub(crate) file: &'a str,
     /// The line number.
-    pub line: usize,
+    pub(crate) line: usize,
     /// The column number.
-    pub column: usize,
+    pub(crate) column: usize,
     /// The offset of the first byte.
-    pub offset: u32,
+    pub(crate) offset: u32,
     /// The offset after the last byte.
-    pub end: u32,
+    pub(crate) end: u32,
 }
 
 /// A secondary location with its label text.
 #[derive(Debug, Serialize)]
-pub struct Note<'a> {
+pub(crate) struct Note<'a> {
     /// The source location that the label points at.
     #[serde(flatten)]
-    pub place: FileLocation<'a>,
+    pub(crate) place: FileLocation<'a>,
     /// The label text.
-    pub text: &'a str,
+    pub(crate) text: &'a str,
 }
 
 /// Returns data as a pretty-printed JSON document.
-pub fn document(data: &impl Serialize) -> String {
+pub(crate) fn document(data: &impl Serialize) -> String {
     // Serialising strings and numbers cannot fail.
     serde_json::to_string_pretty(data).unwrap_or_default() + "\n"
 }

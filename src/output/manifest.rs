@@ -6,12 +6,8 @@ use super::json;
 use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::render::Rendered;
-pub use crate::render::TEMPLATE_SOURCE_PREFIX;
+pub(crate) use crate::render::TEMPLATE_SOURCE_PREFIX;
 use crate::yaml::{self, Duplicates, Node};
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::output_manifest::*;
 
 /// Returns the objects as multi-document YAML, each with a `# Source:` comment that names its template.
 pub fn yaml(objects: &[Rendered]) -> String {
@@ -24,7 +20,7 @@ pub fn pieces(objects: &[Rendered]) -> impl Iterator<Item = &str> {
 }
 
 /// Returns one object as a YAML document with its `# Source:` comment.
-pub fn document(object: &Rendered) -> String {
+pub(crate) fn document(object: &Rendered) -> String {
     format!("{TEMPLATE_SOURCE_PREFIX}{}\n{}", object.template, object.text)
 }
 

@@ -12,7 +12,7 @@ pub mod chart;
 pub mod concise;
 pub mod diagram;
 #[cfg(feature = "cli")]
-pub mod diff;
+pub(crate) mod diff;
 mod escape;
 #[cfg(feature = "cli")]
 mod excerpt;
@@ -30,8 +30,6 @@ pub(crate) mod helm_findings;
 pub mod images;
 pub mod json;
 pub mod manifest;
-#[cfg(feature = "chinese")]
-pub mod plan;
 mod positions;
 pub mod reach;
 pub mod report;

@@ -5,12 +5,7 @@ use crate::clients::connectivity::{AllowedSource, Answer};
 use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict};
 use crate::i18n::{Language, Localized};
 
-/// Returns text that says whether a client in one position can connect, and what it needs in order to connect.
-pub fn text(reach: &Reach, language: Language) -> String {
-    verdict_lines(reach, None, language) + &format_requirements(reach, language)
-}
-
-/// Returns the output of [`text`], extended with the allowed client sources and the objects that cause the verdict.
+/// Returns text that says whether a client in one position can connect, why, and what it needs in order to connect.
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Localized(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
@@ -128,11 +123,6 @@ fn dns_name_line(name: &Name, language: Language) -> String {
 
 fn format_connection(connection: &Connection) -> String {
     format!("{}:{} ({})", connection.host, connection.port, connection.pod)
-}
-
-/// Returns the fields of [`Reach`] as JSON.
-pub fn json(reach: &Reach) -> String {
-    json::document(reach)
 }
 
 /// Returns the fields of [`Reach`] as JSON, plus `onlyFrom`, `objects` and `isPartial` where they apply.

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::translator::Translator;
 use super::{one_line, report};
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report};
@@ -95,8 +96,8 @@ fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
     let reserialize_reason = object.anew;
     let rewrite_note = reserialize_reason.map(report::rewrite_note).unwrap_or_default();
     let changes = object.changes.iter().map(|change| {
-        let before = report::display_value(change.before.as_deref());
-        let after = report::display_value(change.after.as_deref());
+        let [before, after] =
+            [&change.before, &change.after].map(|value| Translator::ENGLISH.format_change_value(value.as_ref()));
         let effect = report::describe_effect(change.effect);
         let message = format!("changed by pass {}: {before} -> {after}; {effect}{rewrite_note}", change.pass);
         info(message).with_field(Some(one_line(&change.path)))

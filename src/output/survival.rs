@@ -81,14 +81,6 @@ pub fn report(assessments: &[(&Failure, &Assessment)], language: Language) -> St
     text
 }
 
-/// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
-pub fn text(failure: &Failure, outcome: &Outcome, language: Language) -> String {
-    [format_verdict(failure, outcome, None, language)]
-        .into_iter()
-        .chain(detail_lines(outcome, language))
-        .fold(String::new(), append_line)
-}
-
 /// Appends a line to `text`. The line is indented unless `text` is empty.
 fn append_line(mut text: String, line: impl AsRef<str>) -> String {
     let indent = if text.is_empty() { "" } else { "  " };
@@ -308,18 +300,7 @@ struct OutcomeEntry<'a> {
     outcome: &'a Outcome,
 }
 
-impl<'a> OutcomeEntry<'a> {
-    fn new(outcome: &'a Outcome) -> Self {
-        Self { survived: outcome.is_survived(), outcome }
-    }
-}
-
-/// Returns JSON: the fields of [`Outcome`], with `survived`.
-pub fn json(outcome: &Outcome) -> String {
-    json::document(&OutcomeEntry::new(outcome))
-}
-
-/// Returns a JSON document with the fields of [`json()`], followed by the causes and assumptions of the outcome.
+/// Returns a JSON document with the fields of [`Outcome`], `survived`, and the causes and assumptions.
 pub fn report_json(assessment: &Assessment) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]

@@ -24,19 +24,19 @@ pub enum Colour {
 
 /// The sources and settings that are needed to print diagnostics.
 #[derive(Clone, Copy, Debug)]
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     /// The sources that the diagnostics point into.
-    pub sources: &'a Sources,
+    pub(crate) sources: &'a Sources,
     /// The locations to mask in source excerpts, as returned by `values::secret_locations`.
-    pub secrets: &'a [Location],
+    pub(crate) secrets: &'a [Location],
     /// The language of the text that the formatter adds.
-    pub language: Language,
+    pub(crate) language: Language,
 }
 
 const FIELD_PATH_NOTE: Localized = Localized("the field is `{}`", "字段为 `{}`");
 
 /// Returns the diagnostics in order, each followed by an empty line.
-pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
+pub(crate) fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
     let mut secrets = context.secrets.to_vec();
     secrets.extend(detect_secrets(context.sources, diagnostics));
     let context = Context { secrets: &secrets, ..context };

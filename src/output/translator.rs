@@ -4,10 +4,7 @@ use super::one_line;
 use crate::diagnostic::{Message, template};
 #[cfg(feature = "chinese")]
 use crate::i18n::{Language, chinese};
-use crate::post_render::LineCounts;
-
-/// Translates a text into the reader's language; `None` keeps the English text.
-pub type Translate = fn(&str) -> Option<String>;
+use crate::post_render::ChangeValue;
 
 /// The functions that translate a report or a table. Each returns `None` to keep the English text.
 #[derive(Clone, Copy, Debug)]
@@ -15,27 +12,25 @@ pub struct Translator {
     /// Translates a fixed text or a template. The translation of a template must keep its `{}` placeholders.
     ///
     /// If `sentence` returns `None` for a message, this function receives the message as formatted English text.
-    pub text: Translate,
+    pub text: fn(&str) -> Option<String>,
     /// Translates a [`Message`] by looking up its template and filling in its arguments.
     pub sentence: fn(&Message) -> Option<String>,
 }
 
 impl Translator {
+    /// Keeps every text in English.
+    pub(super) const ENGLISH: Self = Self { text: |_| None, sentence: |_| None };
+
     /// Returns the translator that uses the catalogue of a language.
     #[cfg(feature = "chinese")]
     pub fn new(language: Language) -> Self {
         match language {
-            Language::English => Self::from_text(|_| None),
+            Language::English => Self::ENGLISH,
             Language::Chinese => Self {
                 text: |english| chinese::lookup(english).map(str::to_owned),
                 sentence: chinese::translate_or_match,
             },
         }
-    }
-
-    /// Returns a translator that formats every message in English, and then passes the result to `text`.
-    pub(super) fn from_text(text: Translate) -> Self {
-        Self { text, sentence: |_| None }
     }
 
     /// Translates a fixed text, and escapes it for a terminal or a shell comment.
@@ -57,11 +52,11 @@ impl Translator {
     }
 
     /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.
-    pub(super) fn format_change_value(self, value: Option<&str>, line_counts: &LineCounts) -> String {
-        let Some(value) = value else { return self.translate_text("nothing") };
-        match line_counts.get(value) {
-            Some(count) => self.format("text with {} lines", &[&count.to_string()]),
-            None => one_line(value),
+    pub(super) fn format_change_value(self, value: Option<&ChangeValue>) -> String {
+        match value {
+            None => self.translate_text("nothing"),
+            Some(ChangeValue::Lines(count)) => self.format("text with {} lines", &[&count.to_string()]),
+            Some(ChangeValue::Text(text)) => one_line(text),
         }
     }
 }

@@ -29,27 +29,22 @@ pub use crate::analysis::lint::charts::add_chart_origins;
 pub(crate) use crate::analysis::lint::files::lint_unless_duplicates;
 pub use crate::analysis::lint::files::{LintReport, lint};
 pub use crate::import;
-#[cfg(feature = "cli")]
-pub(crate) use crate::post_render::stream::post_render_without_report;
+pub(crate) use crate::post_render::stream::ChangedObject;
 pub use crate::post_render::stream::{
-    ChangedObject, Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
-    try_pass_through,
+    Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
 };
-pub use crate::values::resource::SENTINEL;
+#[cfg(feature = "cli")]
+pub(crate) use crate::post_render::stream::{post_render_without_report, try_pass_through};
 pub use access::{access, connectivity};
 pub use corefile::{MergedCorefile, coredns, merge_corefile};
 #[cfg(feature = "cli")]
 pub(crate) use live::{no_single_cluster_error, select_live_release};
-pub use plan::{assess, plan};
+pub use plan::assess;
 pub use status::status;
 pub use survey::{Survey, survey};
 #[cfg(feature = "cli")]
 pub(crate) use survival::default_assessments;
-pub use survival::{assessments, setup, survival};
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::pipeline::*;
+pub use survival::{assessments, setup};
 
 /// The manifests of a cluster.
 #[derive(Clone, Debug)]
@@ -76,9 +71,9 @@ pub struct ImageUse {
     /// The reference as it is pulled.
     pub reference: String,
     /// The reference without the mirror registry.
-    pub source_reference: String,
+    pub(crate) source_reference: String,
     /// The components that use the image.
-    pub used_by: Vec<String>,
+    pub(crate) used_by: Vec<String>,
 }
 
 /// Renders the cluster that the inputs describe.

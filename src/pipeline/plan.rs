@@ -1,7 +1,7 @@
 //! `plan`: converts the old and the new input to manifests, and compares them.
 
 use super::input_kind::manifest_files;
-use crate::analysis::plan::{self, Assessment, Plan, Side, Traffic};
+use crate::analysis::plan::{self, Assessment, Side, Traffic};
 use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
@@ -14,15 +14,6 @@ use crate::yaml::{FieldPath, Node};
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`super::render()`] for values, and RMQ064 if the inputs describe different clusters.
-#[doc(hidden)]
-pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
-    assess(sources, old, new, release).map(|assessment| assessment.plan)
-}
-
-/// Like [`plan()`], but also returns the harmless and unassessed changes, and the workloads that restart.
-///
-/// # Diagnostics
-/// Reports the same diagnostics as [`plan()`].
 ///
 /// # Examples
 /// ```

@@ -4,29 +4,14 @@ use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use crate::analysis::lint::files::check_items;
 use crate::analysis::load::rendered::MultiDocumentYaml;
 use crate::analysis::load::{LoadedInput, load};
-use crate::analysis::survival::{Assessment, Failure, Outcome, Setup};
+use crate::analysis::survival::{Assessment, Failure, Setup};
 use crate::analysis::{connectivity, lint};
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
 use crate::values::Input;
 
-/// Returns the outcome of each failure. The inputs are values or third-party manifests.
-///
-/// # Diagnostics
-/// Reports the same diagnostics as [`assessments`].
-#[doc(hidden)]
-pub fn survival(
-    sources: &Sources,
-    inputs: &[Input],
-    release: &RequestedRelease,
-    failures: &[Failure],
-) -> Report<Vec<Outcome>> {
-    assessments(sources, inputs, release, failures)
-        .map(|all| all.iter().map(|assessment| assessment.outcome().clone()).collect())
-}
-
-/// Returns the outcome of each failure, with its assumptions.
+/// Returns the outcome of each failure, with its assumptions. The inputs are values or third-party manifests.
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`setup`], RMQ062 for an unknown node or Pod, and RMQ063 if the manifests
@@ -250,16 +235,16 @@ mod manifest_tests;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::survival::{CutOff, Messages, Reason, Sending};
+    use crate::analysis::survival::{CutOff, Messages, Outcome, Reason, Sending};
 
     /// Returns the outcome of `failure` for the cluster that the values in `text` describe.
     fn outcome(text: &str, failure: &Failure) -> Outcome {
         let mut sources = Sources::default();
         let file = sources.add("values.yaml", text);
         let report =
-            survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
+            assessments(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
         let outcomes = report.value.unwrap_or_else(|| panic!("{text}: {:?}", report.diagnostics));
-        outcomes.into_iter().next().unwrap()
+        outcomes[0].outcome().clone()
     }
 
     #[test]

@@ -12,9 +12,9 @@ use crate::values::schema::{self, Field, Fields, Kind};
 use crate::yaml::{self, Duplicates, Node, Value};
 
 /// The `apiVersion` of a configuration that is written as an object.
-pub const API_VERSION: &str = values::API_VERSION;
+pub(crate) const API_VERSION: &str = values::API_VERSION;
 /// The `kind` of a configuration that is written as an object.
-pub const KIND: &str = "PostRenderConfig";
+pub(crate) const KIND: &str = "PostRenderConfig";
 
 /// The post-render configuration. `FIELDS` describes each field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -40,7 +40,7 @@ pub struct Images {
 impl Images {
     /// Returns the configured digest for a reference. References are normalized first, so `nginx` matches
     /// `docker.io/library/nginx:latest`.
-    pub fn digest(&self, reference: &str) -> Option<&str> {
+    pub(crate) fn digest(&self, reference: &str) -> Option<&str> {
         let normalize =
             |text| Reference::parse(text).map(|parsed| (parsed.repository(), parsed.tag.unwrap_or("latest")));
         let normalized = normalize(reference)?;
@@ -128,7 +128,7 @@ const DIGEST_FORMAT: Format = Format {
 /// # Diagnostics
 ///
 /// Reports YAML errors, errors in individual fields, and `WRONG_KIND` for an object of another kind.
-pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
+pub(crate) fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     let text = sources.text(source);
     Report::from(parse_config_fields(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
@@ -154,7 +154,7 @@ fn parse_config_fields(source: SourceId, text: &str) -> Result<Node, Diagnostics
 /// # Diagnostics
 ///
 /// Reports the same diagnostics as [`load`].
-pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
+pub(crate) fn read(object: &Node, sources: &Sources) -> Report<Config> {
     Report::from(extract_spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 

@@ -10,12 +10,7 @@ use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{Node, Value, mapping};
 
-pub(super) const PASS: Pass = Pass {
-    name: "disruption-budget",
-    about: "Lets a node drain evict only one replica of a broker group, or one name server, at a time",
-    extent: Trigger::Hardening,
-    run: add_pdb,
-};
+pub(super) const PASS: Pass = Pass { name: "disruption-budget", extent: Trigger::Hardening, run: add_pdb };
 
 /// Returns true if Kubernetes knows the replica count of this workload kind. `maxUnavailable` requires that count.
 fn has_scale_subresource(kind: WorkloadKind) -> bool {

@@ -9,7 +9,6 @@ use crate::yaml::{FieldPath, Node, mapping, write};
 
 pub(super) const PASS: Pass = Pass {
     name: "images",
-    about: "Pulls every image from a mirror registry, by digest, with pull Secrets",
     // The pass applies to every document that contains the word `containers`.
     extent: Trigger::Configured(is_enabled, "containers"),
     run: rewrite_pod_images,

@@ -31,8 +31,8 @@ use crate::k8s::documents::{self, Object};
 
 pub use checksum::Checksums;
 pub use config::Config;
-pub(crate) use plan::LineCounts;
-pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
+pub(crate) use plan::{AddedObject, ChangeValue, PlannedChange, Skipped, Steps};
+pub use plan::{Effect, ObjectPlan};
 
 /// The condition under which a pass runs.
 #[derive(Clone, Copy, Debug)]
@@ -49,8 +49,6 @@ pub enum Trigger {
 pub struct Pass {
     /// The name of the pass in the configuration and in the report.
     pub name: &'static str,
-    /// What the pass does, in one line.
-    pub about: &'static str,
     /// The trigger that enables the pass: a configuration setting or a hardening request.
     pub extent: Trigger,
     /// Plans what to change in an object.
@@ -105,7 +103,7 @@ impl<'a> Context<'a> {
 }
 
 /// The name of the pass that adds Pod anti-affinity.
-pub const PLACEMENT: &str = placement::PASS.name;
+pub(crate) const PLACEMENT: &str = placement::PASS.name;
 
 /// Every pass, in the order in which they run.
 pub const ALL: &[&Pass] = &[
@@ -127,7 +125,7 @@ pub fn enabled(config: &Config) -> Vec<&'static Pass> {
 
 /// Returns true if these passes may change a document that is unrelated to RocketMQ. Only a configured pass, such as
 /// `images`, can do that, and only if the document contains the keyword of the pass's trigger.
-pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
+pub(crate) fn may_change(passes: &[&'static Pass], document: &str) -> bool {
     let has_keyword = |pass: &&'static Pass| match pass.extent {
         Trigger::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),
         Trigger::Hardening => false,

@@ -1,9 +1,9 @@
 //! Records the plan for one object: the changes of each pass, their effects, and the changes that were skipped.
 
-use std::collections::BTreeMap;
+use std::fmt;
 
 use crate::diagnostic::{Message, msg};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use crate::diagnostic::redact::words::{FreeTextMasker, word_texts};
 use crate::diagnostic::redact::{MASK, is_secret_name};
@@ -29,56 +29,75 @@ string_enum! {
 
 /// One change, as the report shows it. Values are on one line, truncated, and masked if they may be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct PlannedChange {
+pub(crate) struct PlannedChange {
     /// The name of the pass that planned the change.
-    pub pass: &'static str,
+    pub(crate) pass: &'static str,
     /// The field in the object, as the API server prints paths.
-    pub path: Box<str>,
+    pub(crate) path: Box<str>,
     /// The old value.
-    pub before: Option<Box<str>>,
+    pub(crate) before: Option<ChangeValue>,
     /// The new value.
-    pub after: Option<Box<str>>,
+    pub(crate) after: Option<ChangeValue>,
     /// The reason for the change, if `before` and `after` do not make it obvious.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub why: Option<Message>,
+    pub(crate) why: Option<Message>,
     /// The effect of the change on a running cluster.
-    pub effect: Effect,
+    pub(crate) effect: Effect,
 }
 
-/// The line count behind each value of a [`PlannedChange`] that summarizes a text. Reports translate these values.
-/// `PlannedChange` cannot hold the count, because its fields are released.
-pub(crate) type LineCounts = BTreeMap<Box<str>, usize>;
+/// The old or new value of a [`PlannedChange`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum ChangeValue {
+    /// The value, in YAML's flow style.
+    Text(Box<str>),
+    /// The number of lines of a text that is too long to show.
+    Lines(usize),
+}
+
+impl fmt::Display for ChangeValue {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Text(text) => out.write_str(text),
+            Self::Lines(count) => write!(out, "text with {count} lines"),
+        }
+    }
+}
+
+impl Serialize for ChangeValue {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
 
 /// An object that a pass adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AddedObject {
+pub(crate) struct AddedObject {
     /// The name of the pass that added the object.
-    pub pass: &'static str,
+    pub(crate) pass: &'static str,
     /// The new object.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The effect of the new object on a running cluster.
-    pub effect: Effect,
+    pub(crate) effect: Effect,
 }
 
 /// A change that a pass skipped.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Skipped {
+pub(crate) struct Skipped {
     /// The name of the pass that skipped the change.
-    pub pass: &'static str,
+    pub(crate) pass: &'static str,
     /// The reason why the change was skipped, as the report prints it.
-    pub why: Message,
+    pub(crate) why: Message,
 }
 
 /// Everything that is planned for one object.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ObjectPlan {
     /// The report entries for the changes, in order.
-    pub planned: Vec<PlannedChange>,
+    pub(crate) planned: Vec<PlannedChange>,
     /// The changes that passes skipped, each with its reason.
-    pub left: Vec<Skipped>,
+    pub(crate) left: Vec<Skipped>,
     /// The report entries for the added objects, in order.
-    pub added: Vec<AddedObject>,
-    pub(super) line_counts: LineCounts,
+    pub(crate) added: Vec<AddedObject>,
     new_objects: Vec<Node>,
     changes: Vec<Change>,
     /// The object with all changes applied; `None` before the first change.
@@ -87,7 +106,7 @@ pub struct ObjectPlan {
 
 /// Records the field changes, added objects and skip reasons that one pass produces for one object.
 #[derive(Debug, Default)]
-pub struct Steps {
+pub(crate) struct Steps {
     /// Each field change, with its effect and an optional reason for the report.
     changes: Vec<(Change, Effect, Option<Message>)>,
     added: Vec<(Node, Effect)>,
@@ -96,12 +115,12 @@ pub struct Steps {
 
 impl Steps {
     /// Sets a field.
-    pub fn set(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect) {
+    pub(crate) fn set(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect) {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, None));
     }
 
     /// Sets a field, and records the reason for the report.
-    pub fn set_because(
+    pub(crate) fn set_because(
         &mut self,
         path: FieldPath,
         value: impl Into<Value>,
@@ -112,17 +131,17 @@ impl Steps {
     }
 
     /// Removes a field.
-    pub fn remove(&mut self, path: FieldPath, effect: Effect) {
+    pub(crate) fn remove(&mut self, path: FieldPath, effect: Effect) {
         self.changes.push((Change::Remove(path), effect, None));
     }
 
     /// Removes a field, and records the reason for the report.
-    pub fn remove_because(&mut self, path: FieldPath, effect: Effect, reason: impl Into<Message>) {
+    pub(crate) fn remove_because(&mut self, path: FieldPath, effect: Effect, reason: impl Into<Message>) {
         self.changes.push((Change::Remove(path), effect, Some(reason.into())));
     }
 
     /// Adds an object after the current one. The pass must not add it again when it runs on its own output.
-    pub fn add(&mut self, object: Node, effect: Effect) {
+    pub(crate) fn add(&mut self, object: Node, effect: Effect) {
         self.added.push((object, effect));
     }
 
@@ -157,7 +176,7 @@ impl Steps {
     }
 
     /// Records that a change was skipped, with a reason for the report, such as `it has no volume for the store`.
-    pub fn skip(&mut self, reason: impl Into<Message>) {
+    pub(crate) fn skip(&mut self, reason: impl Into<Message>) {
         self.skip_reasons.push(reason.into());
     }
 }
@@ -196,9 +215,7 @@ impl ObjectPlan {
             (before, after) => before.is_none() && after.is_none(),
         };
         if !is_same {
-            let mut display = |node: Option<&Node>| {
-                node.map(|node| format_masked_value(&path, node, before.as_ref(), &mut self.line_counts).into())
-            };
+            let display = |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()));
             self.planned.push(PlannedChange {
                 pass,
                 path: path.to_string().into(),
@@ -223,13 +240,13 @@ impl ObjectPlan {
     }
 
     /// Returns true if nothing was changed, added or skipped.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         let Self { planned, left: skipped, added, .. } = self;
         planned.is_empty() && skipped.is_empty() && added.is_empty()
     }
 
     /// Returns the object with all changes applied; `None` if there are none.
-    pub fn changed(&self) -> Option<&Node> {
+    pub(crate) fn changed(&self) -> Option<&Node> {
         if self.changes.is_empty() { None } else { self.changed.as_ref() }
     }
 
@@ -248,17 +265,14 @@ impl ObjectPlan {
 const MAX_VALUE_CHARS: usize = 200;
 
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
-fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>, line_counts: &mut LineCounts) -> String {
+fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -> ChangeValue {
     let path_keys =
         || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
     if path_keys().any(is_secret_name) {
-        return MASK.to_owned();
+        return ChangeValue::Text(MASK.into());
     }
     if let Some(text) = node.as_str().filter(|text| text.contains('\n')) {
-        let count = text.lines().count();
-        let summary = format!("text with {count} lines");
-        line_counts.insert(summary.as_str().into(), count);
-        return summary;
+        return ChangeValue::Lines(text.lines().count());
     }
     let mut text = write::flow(&without_secrets(path_keys().next_back().unwrap_or_default(), node));
     // Commands and environment variables can hold secrets. Mask everything except the tokens that the pass added.
@@ -269,8 +283,8 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>, l
         let public_words = word_texts(&text).filter(|word| is_added_by_pass(word)).collect();
         text = FreeTextMasker { public_words, is_public_config_key: |_| false }.mask_text(&text);
     }
-    match text.char_indices().nth(MAX_VALUE_CHARS) {
-        Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
-        None => text,
+    if let Some((end, _)) = text.char_indices().nth(MAX_VALUE_CHARS) {
+        text.replace_range(end.., "…");
     }
+    ChangeValue::Text(text.into())
 }

@@ -28,11 +28,7 @@ use environment::Templates;
 pub(crate) use objects::BuildContext;
 use objects::Object;
 pub(crate) use objects::generated_heap_mib;
-pub use objects::{UID, deadline};
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::render::*;
+pub(crate) use objects::{UID, deadline};
 
 /// Returns the command that checks a running cluster with `rmq status`, or `None` if the cluster has no toolbox.
 /// `program` is the command that runs `rmq`.
@@ -54,7 +50,7 @@ pub enum Component {
 
 impl Component {
     /// Returns the component names that the command line accepts. Names of single broker groups are not included.
-    pub fn names() -> impl Iterator<Item = &'static str> {
+    pub(crate) fn names() -> impl Iterator<Item = &'static str> {
         Role::ALL.iter().map(|role| role.label())
     }
 
@@ -114,14 +110,14 @@ pub struct Rendered {
 }
 
 /// The document separator and `# Source:` comment that start a document, as Helm writes them. A template name follows.
-pub const SOURCE_PREFIX: &str = "---\n# Source: ";
+pub(crate) const SOURCE_PREFIX: &str = "---\n# Source: ";
 /// The start of every document that `rmq` renders from one of its own templates.
-pub const TEMPLATE_SOURCE_PREFIX: &str = "---\n# Source: rmq/templates/";
+pub(crate) const TEMPLATE_SOURCE_PREFIX: &str = "---\n# Source: rmq/templates/";
 
 impl Rendered {
     /// Returns true if a selector from the command line matches this object: a component name, or `KIND/NAME` with a
     /// case-insensitive kind.
-    pub fn matches(&self, selector: &str) -> bool {
+    pub(crate) fn matches(&self, selector: &str) -> bool {
         match selector.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
             None if selector == JARS_SELECTOR => self.is_jar_config_map(),
@@ -166,7 +162,7 @@ impl Rendered {
 
     /// Updates the content hash in a Job's name after its text has changed.
     /// Jobs are immutable, so applying the changed Job under the old name would fail.
-    pub fn rename_job(&mut self) {
+    pub(crate) fn rename_job(&mut self) {
         if self.kind != "Job" {
             return;
         }

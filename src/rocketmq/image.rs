@@ -6,11 +6,11 @@ use super::Version;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Image {
     /// The full reference, as written.
-    pub reference: String,
+    pub(crate) reference: String,
     /// The last path component: `rocketmq` in `registry.example/apache/rocketmq:4.9.7`.
-    pub name: String,
+    pub(crate) name: String,
     /// The image tag, if the reference has one.
-    pub tag: Option<String>,
+    pub(crate) tag: Option<String>,
 }
 
 /// The repositories of the official server image, in any registry or mirror.
@@ -21,7 +21,7 @@ const TAG_VARIANT_SUFFIXES: [&str; 5] = ["alpine", "centos", "jdk", "rmq-", "ubu
 
 impl Image {
     /// Parses an image reference.
-    pub fn from_reference(reference: &str) -> Self {
+    pub(crate) fn from_reference(reference: &str) -> Self {
         let path = reference.split('@').next().unwrap_or_default();
         let last = path.rsplit('/').next().unwrap_or_default();
         let (name, tag) = last.split_once(':').map_or((last, None), |(name, tag)| (name, Some(tag)));
@@ -29,7 +29,7 @@ impl Image {
     }
 
     /// Returns true for the official RocketMQ image, which contains the name server, broker and other servers.
-    pub fn is_official(&self) -> bool {
+    pub(crate) fn is_official(&self) -> bool {
         let without_digest = self.reference.split('@').next().unwrap_or_default();
         let colon_and_tag_length = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
         let repository = without_digest.get(..without_digest.len() - colon_and_tag_length).unwrap_or_default();

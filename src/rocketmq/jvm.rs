@@ -1,7 +1,7 @@
 //! Reads JVM options from a command line or an environment variable.
 
 /// Returns the size in bytes of the last occurrence of a JVM option, such as `-Xmx4g`.
-pub fn java_size(text: &str, option: &str) -> Option<u64> {
+pub(crate) fn java_size(text: &str, option: &str) -> Option<u64> {
     let (_, value) = text.rsplit_once(option)?;
     let digits = value.len() - value.trim_start_matches(|c: char| c.is_ascii_digit()).len();
     let (number, unit) = value.split_at_checked(digits)?;

@@ -12,8 +12,8 @@ mod image;
 pub(crate) mod jvm;
 pub mod keys;
 pub(crate) mod lists;
-pub mod ports;
-pub mod properties;
+pub(crate) mod ports;
+pub(crate) mod properties;
 pub(crate) mod timer;
 pub mod version;
 

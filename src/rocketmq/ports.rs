@@ -4,31 +4,31 @@
 //! (4.9.3 `namesrv/.../RouteInfoManager.java`).
 
 /// The default `listenPort` of a name server (4.9.3 `NamesrvStartup.java`).
-pub const NAME_SERVER: u16 = 9876;
+pub(crate) const NAME_SERVER: u16 = 9876;
 
 /// The default `listenPort` of a broker (4.9.3 `BrokerStartup.java:107`).
-pub const BROKER: u16 = 10911;
+pub(crate) const BROKER: u16 = 10911;
 
 /// The Raft port in `dLegerPeers`. RocketMQ has no default, but all its examples use this port.
-pub const DLEDGER: u16 = 40911;
+pub(crate) const DLEDGER: u16 = 40911;
 
 /// The default replication port, `haListenPort`: the default broker port plus one.
-pub const REPLICATION: u16 = 10912;
+pub(crate) const REPLICATION: u16 = 10912;
 
 /// The controller port in `controllerDLegerPeers`, as used by all of RocketMQ's examples.
-pub const CONTROLLER: u16 = 9878;
+pub(crate) const CONTROLLER: u16 = 9878;
 
 /// `grpcServerPort` of the proxy (5.0.0 `proxy/.../ProxyConfig.java`).
-pub const PROXY_GRPC: u16 = 8081;
+pub(crate) const PROXY_GRPC: u16 = 8081;
 
 /// The port on which an Ingress serves gRPC clients.
 pub(crate) const HTTPS: u16 = 443;
 
 /// `remotingListenPort` of the proxy (5.1.0 `proxy/.../ProxyConfig.java`).
-pub const PROXY_REMOTING: u16 = 8080;
+pub(crate) const PROXY_REMOTING: u16 = 8080;
 
 /// `metricsPromExporterPort` of brokers, controllers and proxies from 5.1.0 on, and the port of rocketmq-exporter.
-pub const METRICS: u16 = 5557;
+pub(crate) const METRICS: u16 = 5557;
 
 /// Returns a broker's VIP channel port, which is always `listen_port - 2`, or `None` if that is not a valid port.
 ///
@@ -37,14 +37,14 @@ pub const METRICS: u16 = 5557;
 /// `MixAll.brokerVIPChannel`).
 ///
 /// Source: 4.9.3 `BrokerController.java:274`, 5.3.3 `BrokerController.java:497`.
-pub fn vip(listen_port: u16) -> Option<u16> {
+pub(crate) fn vip(listen_port: u16) -> Option<u16> {
     listen_port.checked_sub(2).filter(|port| *port > 0)
 }
 
 /// Returns a broker's replication port, `listen_port + 1`. Brokers in `DLedger` mode do not open it.
 ///
 /// Source: 4.9.3 `BrokerStartup.java:176`. From 5.1.1 on, `haListenPort` can override it.
-pub fn replication(listen_port: u16) -> Option<u16> {
+pub(crate) fn replication(listen_port: u16) -> Option<u16> {
     listen_port.checked_add(1)
 }
 

@@ -8,11 +8,11 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The major version.
-    pub major: u16,
+    pub(crate) major: u16,
     /// The minor version.
-    pub minor: u16,
+    pub(crate) minor: u16,
     /// The patch version.
-    pub patch: u16,
+    pub(crate) patch: u16,
 }
 
 impl Version {
@@ -29,7 +29,7 @@ impl Version {
     }
 
     /// Returns true for RocketMQ 5, which adds proxies, controllers and gRPC clients.
-    pub fn is_v5(self) -> bool {
+    pub(crate) fn is_v5(self) -> bool {
         self.major >= 5
     }
 
@@ -72,18 +72,18 @@ impl Version {
     /// Returns true if a broker can start in controller mode.
     ///
     /// apache/rocketmq#6926: 5.1.2 uses an object before initializing it. Fixed in 5.1.3.
-    pub fn starts_under_controllers(self) -> bool {
+    pub(crate) fn starts_under_controllers(self) -> bool {
         self.is_v5() && self != Self::new(5, 1, 2)
     }
 
     /// Returns the compatible RocketMQ Dashboard release: 1.0.0 for 4.9.x, 2.1.0 for 5.x.
-    pub fn dashboard(self) -> Dashboard {
+    pub(crate) fn dashboard(self) -> Dashboard {
         let (version, port) = if self.is_v5() { (Self::new(2, 1, 0), 8082) } else { (Self::new(1, 0, 0), 8080) };
         Dashboard { version, port }
     }
 
     /// Returns `ROCKETMQ_HOME` of the official image (apache/rocketmq-docker, `Dockerfile-ubuntu`).
-    pub fn image_home(self) -> String {
+    pub(crate) fn image_home(self) -> String {
         format!("/home/rocketmq/rocketmq-{self}")
     }
 }
@@ -182,11 +182,11 @@ impl fmt::Display for Version {
 
 /// A release of RocketMQ Dashboard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Dashboard {
+pub(crate) struct Dashboard {
     /// The Dashboard version, which is also its image tag.
-    pub version: Version,
+    pub(crate) version: Version,
     /// The Dashboard's HTTP port: `server.port` in its application.yml.
-    pub port: u16,
+    pub(crate) port: u16,
 }
 
 /// Parses one number of a version. Rejects a sign or a leading zero.

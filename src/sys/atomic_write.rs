@@ -7,7 +7,7 @@ use std::io;
 use std::path::Path;
 
 /// The suffix of temporary file names.
-pub const TEMP_SUFFIX: &str = ".rmq-part";
+pub(crate) const TEMP_SUFFIX: &str = ".rmq-part";
 
 /// Returns true for the name of a temporary file, including a file that an older version of `rmq` left.
 pub fn is_temp_file(name: &str) -> bool {

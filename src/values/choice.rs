@@ -164,14 +164,14 @@ string_enum! {
 
 impl Exposure {
     /// Returns true if the brokers are exposed to external clients.
-    pub fn is_exposed(self) -> bool {
+    pub(crate) fn is_exposed(self) -> bool {
         self != Self::Inside
     }
 
     /// Returns true if each replica of a group needs a distinct port, because clients tell replicas apart by port.
     ///
     /// This includes load balancers: they may share an address, which is unknown until they are provisioned.
-    pub fn has_port_per_replica(self) -> bool {
+    pub(crate) fn has_port_per_replica(self) -> bool {
         match self {
             Self::Inside | Self::HostNetwork => false,
             Self::NodePort | Self::LoadBalancer => true,
@@ -179,12 +179,12 @@ impl Exposure {
     }
 
     /// Returns true if the brokers are exposed through node ports.
-    pub fn has_node_ports(self) -> bool {
+    pub(crate) fn has_node_ports(self) -> bool {
         self == Self::NodePort
     }
 
     /// Returns true if external clients connect to node addresses (node ports or the host network).
-    pub fn uses_node_addresses(self) -> bool {
+    pub(crate) fn uses_node_addresses(self) -> bool {
         match self {
             Self::Inside | Self::LoadBalancer => false,
             Self::NodePort | Self::HostNetwork => true,

@@ -51,7 +51,7 @@ pub(crate) const MODE_SPECIFIC_KEYS: &[(&str, &[Mode], &str)] = &[
 ];
 
 /// Returns true if `rmq` derives this broker.conf key from other values.
-pub fn is_derived_key(key: &str) -> bool {
+pub(crate) fn is_derived_key(key: &str) -> bool {
     DERIVED_KEYS.iter().any(|(derived, _)| *derived == key)
         || MODE_SPECIFIC_KEYS.iter().any(|(derived, ..)| *derived == key)
 }

@@ -18,11 +18,11 @@ const IGNORED_GLOBALS_ANNOTATION: &str = "rmq.dev/ignored-global-values";
 
 /// A string with its source location.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Located {
+pub(crate) struct Located {
     /// The string.
-    pub text: String,
+    pub(crate) text: String,
     /// The source location.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
 }
 
 /// Labels or annotations by name.

@@ -95,13 +95,13 @@ pub struct Loaded {
     /// The merged inputs, without defaults.
     pub tree: Node,
     /// `metadata.name` of a `RocketMQCluster` document.
-    pub name: Option<Located>,
+    pub(crate) name: Option<Located>,
     /// `metadata.namespace` of a `RocketMQCluster` document.
-    pub namespace: Option<Located>,
+    pub(crate) namespace: Option<Located>,
     /// `metadata.labels` of a `RocketMQCluster` document.
-    pub labels: StringMap,
+    pub(crate) labels: StringMap,
     /// `metadata.annotations` of a `RocketMQCluster` document.
-    pub annotations: StringMap,
+    pub(crate) annotations: StringMap,
 }
 
 impl Loaded {
@@ -112,12 +112,12 @@ impl Loaded {
     }
 
     /// Returns the source location of the key at `path`. If no input has that key, uses the nearest ancestor key.
-    pub fn key_location(&self, path: &str) -> Option<Location> {
+    pub(crate) fn key_location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).entry.and_then(|entry| entry.key_location).or_else(|| self.location(path))
     }
 
     /// Returns true if an input sets this value, even to its default. A `null` counts as unset.
-    pub fn is_set(&self, path: &str) -> bool {
+    pub(crate) fn is_set(&self, path: &str) -> bool {
         let walk = path::walk(&self.tree, path);
         walk.is_found && walk.node.value != crate::yaml::Value::Null
     }

@@ -18,23 +18,18 @@ mod starter;
 mod tests;
 
 pub use choice::*;
-pub use derived_keys::is_derived_key;
-pub use document::{API_VERSION, KIND, Located, StringMap};
+pub(crate) use derived_keys::is_derived_key;
+pub(crate) use document::Located;
+pub use document::{API_VERSION, KIND, StringMap};
 pub use fields::*;
 pub(crate) use load::MAX_INPUT_BYTES;
 pub use load::{Input, Loaded, load};
 pub use show::{secret_locations, show};
-#[cfg(feature = "cli")]
-pub(crate) use starter::{Profile, starter_with_profile};
-pub use starter::{Starter, Storage, starter};
+pub use starter::{Profile, Starter, Storage, starter};
 
 use crate::i18n::Language;
 use crate::values::schema::{default, find_path};
 use crate::yaml::Value;
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::values::*;
 
 /// Returns the JSON Schema of a bare values file, with descriptions in the given language.
 pub fn schema(language: Language) -> String {
@@ -43,7 +38,7 @@ pub fn schema(language: Language) -> String {
 }
 
 /// Returns the replication mode for the raw `mode` and `version` fields. Either may be missing or incomplete.
-pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
+pub(crate) fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }
 
@@ -51,7 +46,7 @@ pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
 ///
 /// The first entry is the `mode` field itself. The others are the fields whose default any mode overrides, each with
 /// its default in `mode`.
-pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
+pub(crate) fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
     let mut defaults: Vec<(String, Value)> = vec![("mode".to_owned(), mode.as_str().into())];
     for (overridden_field, _) in Mode::ALL.iter().copied().filter_map(fields::mode_default) {
         let path = overridden_field.to_string();
@@ -63,7 +58,7 @@ pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
 }
 
 /// Returns the default of the field at `path` in `mode`.
-pub fn default_at(mode: Mode, path: &str) -> Option<Value> {
+pub(crate) fn default_at(mode: Mode, path: &str) -> Option<Value> {
     if let Some((overridden_field, value)) = fields::mode_default(mode)
         && overridden_field.to_string() == path
     {

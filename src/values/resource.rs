@@ -8,7 +8,7 @@ use crate::values::{self, Input};
 /// The `kind` of a placeholder object that the post-renderer removes.
 ///
 /// Without the post-renderer, Helm fails on this unknown kind, so the name is worded as an error message.
-pub const SENTINEL: &str = "InstallWithRmqPostRenderer";
+pub(crate) const SENTINEL: &str = "InstallWithRmqPostRenderer";
 
 /// A resource in the API group of `rmq`.
 #[derive(Clone, Copy, PartialEq, Eq)]

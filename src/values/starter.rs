@@ -38,7 +38,7 @@ pub struct Starter {
 
 impl Starter {
     /// Returns the arguments of the `rmq render` command that the header comment suggests.
-    pub fn render(&self) -> String {
+    pub(crate) fn render(&self) -> String {
         // An argument that has its default value is omitted.
         let format_arg = |flag: &str, value: &str, default| {
             if value == default { String::new() } else { format!("{flag}{} ", clip(value)) }
@@ -59,7 +59,7 @@ pub enum Storage {
 
 /// The features that a starter values file enables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Profile {
+pub enum Profile {
     /// Any client that can connect has full access.
     Basic,
     /// ACL, TLS, a client list, expected traffic and alerts, as in `examples/production.yaml`.
@@ -79,13 +79,8 @@ const HELPER_MEMORY: [(&str, &str, &str); 4] = [
     ("smokeTest", "128Mi", "512Mi"),
 ];
 
-/// Generates the text of the starter values file.
-pub fn starter(options: &Starter) -> String {
-    starter_with_profile(options, None, Profile::Basic)
-}
-
 /// Generates the values file for `rmq init`. `zones` is the number of availability zones, if the user specified it.
-pub(crate) fn starter_with_profile(options: &Starter, zones: Option<u32>, profile: Profile) -> String {
+pub fn starter(options: &Starter, zones: Option<u32>, profile: Profile) -> String {
     let mut writer = StarterWriter { language: options.language, mode: options.mode, out: header_comment(options) };
     writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
@@ -409,7 +404,7 @@ mod tests {
     #[test]
     fn generated_file_loads_and_reflects_options() {
         for language in [Language::English, Language::Chinese] {
-            let text = starter(&sample_options(language));
+            let text = starter(&sample_options(language), None, Profile::Basic);
             let mut sources = Sources::new();
             let file = sources.add("values.yaml", text.as_str());
             let report = load(&sources, &[Input::File(file)]);
@@ -432,6 +427,6 @@ mod tests {
             storage: Storage::Claim(String::new()),
             ..sample_options(Language::English)
         };
-        assert!(starter(&options).contains("\n# nodes:\n# - {name: "));
+        assert!(starter(&options, None, Profile::Basic).contains("\n# nodes:\n# - {name: "));
     }
 }

@@ -12,7 +12,7 @@ use super::error::ParseError;
 use super::event::{self, Event};
 
 /// Returns true if Kubernetes treats the character as a line break.
-pub fn is_break(ch: char) -> bool {
+pub(crate) fn is_break(ch: char) -> bool {
     matches!(ch, '\n' | '\r') || is_unicode_break(ch)
 }
 

@@ -3,7 +3,7 @@
 use super::{Entry, Mapping, Node, Value};
 
 /// Builds a mapping from key-value pairs, in order, omitting null values.
-pub fn mapping<K: Into<String>>(entries: impl IntoIterator<Item = (K, Value)>) -> Value {
+pub(crate) fn mapping<K: Into<String>>(entries: impl IntoIterator<Item = (K, Value)>) -> Value {
     let entries = entries.into_iter();
     let mut mapping = Mapping::with_capacity(entries.size_hint().0);
     for (key, value) in entries.filter(|(_, value)| *value != Value::Null) {
@@ -13,6 +13,6 @@ pub fn mapping<K: Into<String>>(entries: impl IntoIterator<Item = (K, Value)>) -
 }
 
 /// Builds a list.
-pub fn list(items: impl IntoIterator<Item = Value>) -> Value {
+pub(crate) fn list(items: impl IntoIterator<Item = Value>) -> Value {
     items.into_iter().map(Node::generated).collect::<Vec<_>>().into()
 }

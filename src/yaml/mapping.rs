@@ -36,17 +36,17 @@ impl Mapping {
     }
 
     /// Returns an empty mapping with the given capacity.
-    pub fn with_capacity(entries: usize) -> Self {
+    pub(crate) fn with_capacity(entries: usize) -> Self {
         Self { entries: Vec::with_capacity(entries), index: None }
     }
 
     /// Returns the entry for `key`.
-    pub fn get(&self, key: &str) -> Option<&Entry> {
+    pub(crate) fn get(&self, key: &str) -> Option<&Entry> {
         self.entries.get(self.position(key)?)
     }
 
     /// Returns the entry for `key` mutably. The caller must not change the entry's key.
-    pub fn get_mut(&mut self, key: &str) -> Option<&mut Entry> {
+    pub(crate) fn get_mut(&mut self, key: &str) -> Option<&mut Entry> {
         let position = self.position(key)?;
         self.entries.get_mut(position)
     }
@@ -69,7 +69,7 @@ impl Mapping {
     }
 
     /// Removes and returns the entry for `key`.
-    pub fn remove(&mut self, key: &str) -> Option<Entry> {
+    pub(crate) fn remove(&mut self, key: &str) -> Option<Entry> {
         let removed_position = self.position(key)?;
         if let Some(index) = &mut self.index {
             index.remove(key);
@@ -87,7 +87,7 @@ impl Mapping {
     }
 
     /// Returns the entries mutably, in order. The caller must not change their keys.
-    pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, Entry> {
+    pub(crate) fn iter_mut(&mut self) -> std::slice::IterMut<'_, Entry> {
         self.entries.iter_mut()
     }
 

@@ -25,22 +25,19 @@ mod split;
 pub(crate) mod typo;
 pub mod write;
 
-pub use breaks::is_break;
-pub use build::{list, mapping};
+pub(crate) use breaks::is_break;
+pub(crate) use build::{list, mapping};
 pub use mapping::{Entry, Mapping};
 pub(crate) use node::string_map;
 pub use node::{Node, Value};
 pub(crate) use parse::skim_within_limit;
-pub use parse::{Duplicates, parse, skim, split_diagnostic};
+pub use parse::{Duplicates, parse};
+pub(crate) use parse::{skim, split_diagnostic};
 pub use path::{FieldPath, Step};
 pub(crate) use scalar::is_tag_mismatch;
 pub(crate) use scalar::{from_base64, to_base64};
 pub use scalar::{parse_bool, parse_int};
 pub use split::{Chunk, SplitError, split};
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::yaml::*;
 
 /// The maximum nesting depth of lists and mappings in a YAML document.
 const MAX_DEPTH: usize = 1000;

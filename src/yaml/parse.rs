@@ -60,7 +60,7 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
 /// # Errors
 ///
 /// Fails like [`parse`] with [`Duplicates::LastWins`], but accepts any number of values.
-pub fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
+pub(crate) fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
     let builder = Builder { limits_values: false, ..Builder::for_skim(source) };
     build_tree(builder, text, span).map_err(|error| error.into_diagnostic(source).into())
 }
@@ -91,7 +91,7 @@ fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, Pars
 }
 
 /// Returns the diagnostic for a document separator that Kubernetes rejects.
-pub fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnostic {
+pub(crate) fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnostic {
     Diagnostic::error(code::INVALID_YAML, "unexpected text after the document separator `---`")
         .at(Location { source, span: error.line })
         .help("move the text to the next line, or indent the line if it is part of a multi-line string")

@@ -41,18 +41,18 @@ impl FieldPath {
 
     /// Returns this path with another path appended.
     #[must_use]
-    pub fn join(mut self, suffix: &Self) -> Self {
+    pub(crate) fn join(mut self, suffix: &Self) -> Self {
         self.steps.extend_from_slice(&suffix.steps);
         self
     }
 
     /// Appends a key.
-    pub fn push_key(&mut self, name: impl Into<String>) {
+    pub(crate) fn push_key(&mut self, name: impl Into<String>) {
         self.steps.push(Step::Key(name.into()));
     }
 
     /// Appends a list index.
-    pub fn push_index(&mut self, index: usize) {
+    pub(crate) fn push_index(&mut self, index: usize) {
         self.steps.push(Step::Index(index));
     }
 
@@ -110,7 +110,7 @@ impl Node {
     }
 
     /// Returns the value at a path mutably.
-    pub fn at_mut(&mut self, path: &FieldPath) -> Option<&mut Self> {
+    pub(crate) fn at_mut(&mut self, path: &FieldPath) -> Option<&mut Self> {
         path.steps.iter().try_fold(self, |node, step| match (&mut node.value, step) {
             (Value::Mapping(mapping), Step::Key(name)) => mapping.get_mut(name).map(|entry| &mut entry.value),
             (Value::Sequence(items), Step::Index(index)) => items.get_mut(*index),

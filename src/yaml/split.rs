@@ -22,14 +22,14 @@ pub struct Chunk {
     /// The span that is parsed as YAML.
     pub content: Span,
     /// Whether a separator line precedes the document.
-    pub separated: bool,
+    pub(crate) separated: bool,
 }
 
 /// An invalid separator: `---` followed by something other than whitespace or a comment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SplitError {
     /// The span of the line, without its line ending.
-    pub line: Span,
+    pub(crate) line: Span,
 }
 
 /// Splits multi-document YAML into its documents, in order.

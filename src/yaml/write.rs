@@ -21,7 +21,7 @@ pub fn document(node: &Node) -> String {
 }
 
 /// Converts `text` to the line endings of `document`, as determined by its first line.
-pub fn with_line_ends_of(document: &str, text: String) -> String {
+pub(crate) fn with_line_ends_of(document: &str, text: String) -> String {
     let is_crlf = document.split_once('\n').is_some_and(|(first, _)| first.ends_with('\r'));
     if is_crlf { text.replace('\n', "\r\n") } else { text }
 }
@@ -34,13 +34,13 @@ pub fn block(node: &Node, indent: usize) -> String {
 }
 
 /// Appends the output of [`block`] to `out`.
-pub fn push_block(out: &mut String, node: &Node, indent: usize) {
+pub(crate) fn push_block(out: &mut String, node: &Node, indent: usize) {
     push_spaces(out, indent);
     push_node(out, node, indent);
 }
 
 /// Writes one `key: value` entry in block style, with every line indented by `indent` spaces and no final newline.
-pub fn push_block_entry(out: &mut String, key: &str, value: &Node, indent: usize) {
+pub(crate) fn push_block_entry(out: &mut String, key: &str, value: &Node, indent: usize) {
     push_spaces(out, indent);
     push_entry(out, key, value, indent);
 }

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { deflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
 import { waitForResult, replaceEditorText, openTab, editorText, readValues, waitFor } from "./user.mjs";
 
@@ -69,11 +68,9 @@ export const tests = {
   },
 
   "a link from an earlier version restores its full state": async ({ serve, open }) => {
-    const state = {
-      mode: "cluster", values: "broker:\n  groups: 2\n", name: "orders", namespace: "shop", stream: "kind: List\n", harden: false,
-      tab: "map", view: "yaml", options: { map: { without: "node 2" } },
-    };
-    const { page } = await open(`${(await serve()).url}#s=${deflateRawSync(JSON.stringify(state)).toString("base64url")}`);
+    const state = { values: "broker:\n  groups: 2\n", stream: "kind: List\n" };
+    const fragment = readFileSync(join(ROOT, "tests/stored/share-link.txt"), "utf8").trim();
+    const { page } = await open(`${(await serve()).url}${fragment}`);
     await page.locator('.map .gone[data-pod="orders-broker-1"]').waitFor();
     assert.deepEqual([await readValues(page), await page.getByLabel("Namespace", { exact: true }).inputValue()], [state.values, "shop"]);
     await openTab(page, "Plan");

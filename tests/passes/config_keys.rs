@@ -244,7 +244,7 @@ fn the_chinese_report_translates_the_summary_of_a_config_file() {
         let file = sources.add("in.yaml", stream.as_str());
         let config = PostRenderConfig { passes: vec!["config-keys".to_owned()], ..PostRenderConfig::default() };
         let result = pipeline::post_render(&sources, file, &config, &RequestedRelease::default());
-        let text = report::text_in(&sources, &result, Translator::new(Language::Chinese));
+        let text = report::text(&sources, &result, Translator::new(Language::Chinese));
         assert!(text.contains("3 行文本") && text.contains("2 行文本"), "{text}");
     }
 }

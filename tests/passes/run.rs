@@ -42,7 +42,7 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
         assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to cli.po: {sentence}");
         Some(sentence.to_string())
     };
-    let report = report::text_in(&sources, &result, Translator { text: check_text, sentence: check_message });
+    let report = report::text(&sources, &result, Translator { text: check_text, sentence: check_message });
     let Report { value: Some(rendered), .. } = result else { panic!("{report}") };
     let text: String = rendered.texts(stream).collect();
     // `edits` omits the objects generated from a `RocketMQCluster`, so compare only if none was expanded.

@@ -1,6 +1,5 @@
 //! The formats of a plan, and the command's exit codes.
 
-use rmq::analysis::plan::Plan;
 use rmq::i18n::Language;
 use rmq::output;
 
@@ -8,9 +7,10 @@ use crate::{assess, plan_text};
 
 #[test]
 fn markdown_marks_an_unassessed_change_with_a_question_mark() {
-    let plan = Plan { unknown: vec!["whether a Service changes".into()], ..Plan::default() };
-    let expected = "❓ **1 change is not assessed: its effect is unknown.**\n\n- Not assessed:\n  ```text\n  whether a Service changes\n  ```\n";
-    assert_eq!(output::plan::markdown(&plan, Language::English), expected);
+    let result = assess("{}", "broker: {config: {haTransferBatchSize: 1024}}");
+    let markdown = output::assessment::markdown(&result, Language::English);
+    assert!(markdown.starts_with("❓ **1 change is not assessed: its effect is unknown."), "{markdown}");
+    assert!(markdown.contains("\n- Not assessed:\n  ```text\n  "), "{markdown}");
 }
 
 #[test]

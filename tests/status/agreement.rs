@@ -94,8 +94,8 @@ impl Failed {
 
     fn can_send_by_survives(self) -> bool {
         let (sources, failures) = (Sources::new(), [Failure::Named(self.pods())]);
-        let outcomes = pipeline::survival(&sources, &[], &RequestedRelease::default(), &failures).value.unwrap();
-        outcomes[0].sending == Sending::GoesOn
+        let outcomes = pipeline::assessments(&sources, &[], &RequestedRelease::default(), &failures).value.unwrap();
+        outcomes[0].outcome().sending == Sending::GoesOn
     }
 
     /// One of the failed brokers is the one that a rollout restarts. The other failed Pods are unready.

@@ -13,24 +13,24 @@ use crate::yaml::{Mapping, Node, from_base64};
 
 /// A `ConfigMap` that a RocketMQ component uses.
 #[derive(Clone, Debug)]
-pub struct ConfigMap {
+pub(crate) struct ConfigMap {
     /// The document and path at which the input defines the `ConfigMap`.
-    pub place: ObjectPath,
+    pub(crate) place: ObjectPath,
     /// The `ConfigMap`'s namespace and name.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The entries of `data`, followed by the entries of `binaryData` that decode to text.
-    pub entries: Vec<ConfigText>,
+    pub(crate) entries: Vec<ConfigText>,
     /// The entries of `binaryData`, still in base64.
-    pub binary: Vec<(String, String)>,
+    pub(crate) binary: Vec<(String, String)>,
 }
 
 /// One text entry of a `ConfigMap`, or a standalone config file.
 #[derive(Clone, Debug)]
-pub struct ConfigText {
+pub(crate) struct ConfigText {
     /// The `ConfigMap` key, or the name of the standalone file.
-    pub key: String,
+    pub(crate) key: String,
     /// The content of the file.
-    pub text: Fact<String>,
+    pub(crate) text: Fact<String>,
     /// The parsed text, cached because many rules read it.
     content: OnceLock<ParsedContent>,
 }
@@ -57,9 +57,9 @@ pub(crate) struct JsonError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileId {
     /// The index in [`Inventory::config_maps`].
-    pub map: usize,
+    pub(crate) map: usize,
     /// The index in [`ConfigMap::entries`].
-    pub entry: usize,
+    pub(crate) entry: usize,
 }
 
 /// The default `broker.conf` in the official images, which is the same in every version.
@@ -77,7 +77,7 @@ static IMAGE_BROKER_CONF: LazyLock<ConfigText> = LazyLock::new(|| {
 
 impl FileId {
     /// The ID of the default `broker.conf` that official images ship. That file is in no `ConfigMap`.
-    pub const SHIPPED: Self = Self { map: usize::MAX, entry: 0 };
+    pub(crate) const SHIPPED: Self = Self { map: usize::MAX, entry: 0 };
 }
 
 /// The config file that a program reads.
@@ -174,7 +174,7 @@ impl ConfigMap {
     }
 
     /// Reads a `ConfigMap`.
-    pub fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
+    pub(crate) fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let entries = |field: &str| node.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let to_config_text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
             let location = entry.value.location;
@@ -211,7 +211,7 @@ fn decode_unless_binary(base64: &str) -> Option<Vec<u8>> {
 
 impl ConfigText {
     /// Creates a config file from its name and its located text.
-    pub fn new(key: &str, text: Fact<String>) -> Self {
+    pub(crate) fn new(key: &str, text: Fact<String>) -> Self {
         Self { key: key.to_owned(), text, content: OnceLock::new() }
     }
 
@@ -229,7 +229,7 @@ impl ConfigText {
     }
 
     /// Returns the entries of a properties file; empty for JSON.
-    pub fn settings(&self) -> &[Setting] {
+    pub(crate) fn settings(&self) -> &[Setting] {
         match self.content() {
             ParsedContent::Properties(settings) => settings,
             ParsedContent::Json(_) => &[],
@@ -260,7 +260,7 @@ impl ConfigText {
     }
 
     /// Returns the line number (from 1), the key and the value of each entry.
-    pub fn lines(&self) -> Vec<(usize, String, String)> {
+    pub(crate) fn lines(&self) -> Vec<(usize, String, String)> {
         let to_line = |setting: &Setting| (setting.line, setting.key.clone(), setting.value.clone());
         let node = match self.content() {
             ParsedContent::Properties(settings) => return settings.iter().map(to_line).collect(),
@@ -290,12 +290,12 @@ impl ConfigText {
     }
 
     /// Returns true if the text was decoded from `binaryData`, which users do not edit by hand.
-    pub fn is_binary(&self) -> bool {
+    pub(crate) fn is_binary(&self) -> bool {
         self.text.field.starts_with(BINARY_DATA_FIELD)
     }
 
     /// Returns the role that this config file is for, with the keys that identify it.
-    pub fn identifying_keys(&self) -> Option<(Role, Vec<String>)> {
+    pub(crate) fn identifying_keys(&self) -> Option<(Role, Vec<String>)> {
         let keys = self.keys();
         let matches_for = |(role, identifying): &(Role, &[&str])| {
             let matches: Vec<String> =
@@ -324,7 +324,7 @@ pub(super) fn is_true(value: &str) -> bool {
 
 impl Inventory {
     /// Returns a config file.
-    pub fn file(&self, id: FileId) -> Option<&ConfigText> {
+    pub(crate) fn file(&self, id: FileId) -> Option<&ConfigText> {
         if id == FileId::SHIPPED {
             return Some(&IMAGE_BROKER_CONF);
         }
@@ -332,13 +332,13 @@ impl Inventory {
     }
 
     /// Returns the value of a key in a config file. The last entry wins, as in RocketMQ.
-    pub fn setting(&self, id: FileId, key: &str) -> Option<String> {
+    pub(crate) fn setting(&self, id: FileId, key: &str) -> Option<String> {
         self.file(id)?.get(key)
     }
 
     /// Returns the value of a config key that is the same for all Pods of a component. Returns `None` if the value
     /// differs between Pods or is unknown.
-    pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
+    pub(crate) fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));
         let first = values.next().flatten()?;

@@ -17,41 +17,41 @@ use crate::yaml::{FieldPath, Node, Value};
 
 /// A container, as its manifest describes it.
 #[derive(Clone, Debug)]
-pub struct Container {
+pub(crate) struct Container {
     /// The name of the container.
-    pub name: String,
+    pub(crate) name: String,
     /// The field path of the container in its workload manifest.
-    pub path: FieldPath,
+    pub(crate) path: FieldPath,
     /// The container's image.
-    pub image: Option<Fact<Image>>,
+    pub(crate) image: Option<Fact<Image>>,
     /// The container's parsed command.
-    pub start: StartCommand,
+    pub(crate) start: StartCommand,
     /// The container's arguments and environment variables.
-    pub environment: Environment,
+    pub(crate) environment: Environment,
     /// The container ports, each with its name.
-    pub ports: Vec<(Option<String>, Fact<u16>)>,
+    pub(crate) ports: Vec<(Option<String>, Fact<u16>)>,
     /// The container's host ports, as pairs of `containerPort` and `hostPort`.
     pub(crate) host_ports: Vec<(u16, u16)>,
     /// The container's volume mounts.
-    pub mounts: Vec<Mount>,
+    pub(crate) mounts: Vec<Mount>,
     /// The mounts of the Pod's init containers. Empty unless an init container may generate this container's config
     /// file.
     pub(super) init_mounts: Vec<Mount>,
     /// The home directory of the container's user, if known.
-    pub home: Option<String>,
+    pub(crate) home: Option<String>,
     /// True if RocketMQ appears to be installed in the same directory as in the official images.
-    pub has_usual_layout: bool,
+    pub(crate) has_usual_layout: bool,
     /// The container's working directory (`workingDir`, or the image's default); `None` if unknown.
-    pub starts_in: Option<String>,
+    pub(crate) starts_in: Option<String>,
     /// True if the container runs RocketMQ Dashboard and the manifest shows that a login is required.
-    pub asks_for_login: bool,
+    pub(crate) asks_for_login: bool,
     /// The container's resource requests and limits, and its JVM heap.
-    pub memory: Memory,
+    pub(crate) memory: Memory,
     /// The `brokerName` from an environment variable, for images that generate their own config file.
-    pub broker_name: Option<String>,
+    pub(crate) broker_name: Option<String>,
     /// The `brokerId` and `brokerRole` from environment variables, as pairs of config key and value. Some images and
     /// scripts generate the config file from these variables.
-    pub told: Vec<(&'static str, String)>,
+    pub(crate) told: Vec<(&'static str, String)>,
     /// The evidence that the container belongs to RocketMQ.
     pub(super) evidence: Vec<Evidence>,
     /// The config file argument of each program, in order. A container without a known program has one entry.
@@ -188,7 +188,7 @@ impl Container {
     }
 
     /// Returns true for an official image, or a mirror of one with the same name.
-    pub fn is_official_or_mirror(&self) -> bool {
+    pub(crate) fn is_official_or_mirror(&self) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
 
@@ -233,7 +233,7 @@ impl Container {
     }
 
     /// Returns a program's working directory. Starts in the container's directory, and applies each preceding `cd`.
-    pub fn working_directory(&self, program: &Program) -> Option<String> {
+    pub(crate) fn working_directory(&self, program: &Program) -> Option<String> {
         let script = self.start.line.as_ref().map_or("", |line| &line.text);
         let commands = shell::read(script).commands;
         let before = commands.iter().take_while(|command| command.range.end <= program.range.start);

@@ -10,27 +10,27 @@ use crate::yaml::{FieldPath, Node};
 
 /// The `command`, `args` and environment variables of a container, each with its location.
 #[derive(Clone, Debug, Default)]
-pub struct Environment {
+pub(crate) struct Environment {
     /// The container's command line: the items of `command`, followed by the items of `args`.
-    pub words: Vec<Fact<String>>,
+    pub(crate) words: Vec<Fact<String>>,
     /// The container's environment variables. If a name is duplicated, the later definition wins.
-    pub variables: Vec<Variable>,
+    pub(crate) variables: Vec<Variable>,
     /// True if `variables` may be incomplete. That happens if `envFrom` uses a Secret, a prefix, or a `ConfigMap` that
     /// is not in the input.
-    pub has_more: bool,
+    pub(crate) has_more: bool,
     /// The `ConfigMaps` in `envFrom`.
     env_from_maps: Vec<String>,
 }
 
 /// An environment variable of a container.
 #[derive(Clone, Debug)]
-pub struct Variable {
+pub(crate) struct Variable {
     /// The variable's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The variable's value; `None` if the manifests do not determine it.
-    pub value: Option<Fact<String>>,
+    pub(crate) value: Option<Fact<String>>,
     /// The location of the variable's definition.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
     /// The `ConfigMap` name and key in the variable's `configMapKeyRef`.
     key_ref: Option<(String, String)>,
 }
@@ -101,22 +101,22 @@ impl Environment {
     }
 
     /// Returns the last definition of the variable `name`.
-    pub fn get(&self, name: &str) -> Option<&Variable> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Variable> {
         self.variables.iter().rfind(|variable| variable.name == name)
     }
 
     /// Returns the container's command and arguments, followed by the values of its environment variables.
-    pub fn texts(&self) -> impl Iterator<Item = &Fact<String>> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Fact<String>> {
         self.words.iter().chain(self.variables.iter().filter_map(|variable| variable.value.as_ref()))
     }
 
     /// Returns true if an argument or a variable value contains one of these strings.
-    pub fn mentions(&self, needles: &[&str]) -> bool {
+    pub(crate) fn mentions(&self, needles: &[&str]) -> bool {
         self.texts().any(|text| needles.iter().any(|needle| text.contains(needle)))
     }
 
     /// Returns true if an argument or a variable value refers to this variable.
-    pub fn uses(&self, name: &str) -> bool {
+    pub(crate) fn uses(&self, name: &str) -> bool {
         self.texts().any(|text| refers_to(text, name))
     }
 
@@ -158,13 +158,13 @@ impl Environment {
 
 impl Variable {
     /// Returns the variable's value, or an empty string if the value is unknown.
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         self.value.as_ref().map_or("", |value| value)
     }
 }
 
 /// Returns true if the text contains `$NAME`, `${NAME}` or `$(NAME)`.
-pub fn refers_to(text: &str, name: &str) -> bool {
+pub(crate) fn refers_to(text: &str, name: &str) -> bool {
     let is_name_char = |ch: char| ch.is_ascii_alphanumeric() || ch == '_';
     let mut references = text.split('$').skip(1).map(|rest| rest.trim_start_matches(['{', '(']));
     references.any(|rest| rest.strip_prefix(name).is_some_and(|after| !after.starts_with(is_name_char)))

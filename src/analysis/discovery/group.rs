@@ -17,17 +17,17 @@ const SHARED_BROKER_ID_REASON: &str =
 
 /// A broker group whose replicas are split across several workloads.
 #[derive(Clone, Debug)]
-pub struct SplitGroup<'a> {
+pub(crate) struct SplitGroup<'a> {
     /// The workloads, in input order.
-    pub workloads: Vec<&'a Workload>,
+    pub(crate) workloads: Vec<&'a Workload>,
     /// True if all workloads have the same known `brokerName`. If false, their names are unknown and the grouping is a
     /// guess.
-    pub is_sure: bool,
+    pub(crate) is_sure: bool,
 }
 
 /// How the Pods of a broker workload map to broker groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Membership {
+pub(crate) enum Membership {
     /// All Pods belong to one broker group, which the string identifies.
     Together(String),
     /// Each Pod has its own `brokerName`, listed by ordinal. `None` means that the name defaults to the Pod name.
@@ -38,7 +38,7 @@ pub enum Membership {
 
 impl Inventory {
     /// Returns the groups that the Pods of a broker belong to.
-    pub fn membership(&self, broker: &DiscoveredComponent, workload: &Workload) -> Membership {
+    pub(crate) fn membership(&self, broker: &DiscoveredComponent, workload: &Workload) -> Membership {
         if self.is_complete_raft_group(broker, workload) {
             return Membership::Together(workload.identity.key());
         }
@@ -80,7 +80,7 @@ impl Inventory {
     }
 
     /// Returns true if the config file or environment variables make this Pod a slave.
-    pub fn is_replica(&self, broker: &DiscoveredComponent, ordinal: u32) -> bool {
+    pub(crate) fn is_replica(&self, broker: &DiscoveredComponent, ordinal: u32) -> bool {
         let setting = |key| {
             let from_env = broker.env_setting(key).map(str::to_owned);
             from_env
@@ -93,16 +93,6 @@ impl Inventory {
         // Without a `brokerRole`, any `brokerId` other than 0, the master's ID, means a slave.
         let broker_id = setting("brokerId").and_then(|id| id.trim().parse::<u64>().ok());
         broker_id.is_some_and(|id| id > 0)
-    }
-
-    /// Returns the workloads that form one replication group with `workload`, including `workload` itself. The group is
-    /// a broker group, or a set of name servers or controllers.
-    ///
-    /// # Errors
-    ///
-    /// Returns the reason why the manifests do not determine the group.
-    pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, String> {
-        self.replica_workloads(workload).map_err(String::from)
     }
 
     /// Returns the workloads that replicate data with `workload`, including `workload` itself. A workload of name
@@ -145,7 +135,7 @@ impl Inventory {
     }
 
     /// Returns true if all Pods of a broker register with the same `brokerName` and `brokerId`.
-    pub fn has_duplicate_identity(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
+    pub(crate) fn has_duplicate_identity(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
         // A start script can give each Pod its own identity, by choosing a config file or by editing one.
@@ -162,7 +152,7 @@ impl Inventory {
     /// can appear in several groups.
     ///
     /// Workloads with an unknown `brokerName` are combined, because they may belong to one group.
-    pub fn split_groups(&self, predicate: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
+    pub(crate) fn split_groups(&self, predicate: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
         let mut groups: BTreeMap<GroupKey, Vec<&Workload>> = BTreeMap::new();
         for component in self.parts.iter().filter(|component| self.runs_broker(component)) {
             let Some(workload) = self.workload(component).filter(|workload| predicate(workload)) else { continue };

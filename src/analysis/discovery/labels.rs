@@ -5,34 +5,34 @@ use std::collections::BTreeMap;
 use crate::yaml::{Node, string_map};
 
 /// Labels of an object or a Pod, by name.
-pub type Labels = BTreeMap<String, String>;
+pub(crate) type Labels = BTreeMap<String, String>;
 
 /// The label by which a Service selects one Pod of a StatefulSet.
-pub const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
+pub(crate) const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
 /// A label selector of a workload, a PodDisruptionBudget or an affinity term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Selector {
+pub(crate) struct Selector {
     /// The `matchLabels`.
-    pub labels: Labels,
+    pub(crate) labels: Labels,
     /// The `matchExpressions`.
-    pub expressions: Vec<Expression>,
+    pub(crate) expressions: Vec<Expression>,
 }
 
 /// One entry of `matchExpressions`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Expression {
+pub(crate) struct Expression {
     /// The label key that the expression tests.
-    pub key: String,
+    pub(crate) key: String,
     /// `In`, `NotIn`, `Exists` or `DoesNotExist`.
-    pub operator: String,
+    pub(crate) operator: String,
     /// The label values for `In` and `NotIn`.
-    pub values: Vec<String>,
+    pub(crate) values: Vec<String>,
 }
 
 impl Selector {
     /// Reads a selector with `matchLabels` and `matchExpressions`. Returns `None` for null, which selects nothing.
-    pub fn from_node(node: &Node) -> Option<Self> {
+    pub(crate) fn from_node(node: &Node) -> Option<Self> {
         node.as_mapping()?; // Only a mapping is a selector.
         let expressions = node.items("matchExpressions");
         let expressions = expressions.iter().filter_map(Expression::from_node).collect();
@@ -40,13 +40,13 @@ impl Selector {
     }
 
     /// Returns true if the selector matches these labels. An empty selector matches everything.
-    pub fn matches(&self, labels: &Labels) -> bool {
+    pub(crate) fn matches(&self, labels: &Labels) -> bool {
         includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.matches(labels))
     }
 
     /// Returns true if this selector matches every Pod that has the `matchLabels` of `other`. Always false if this
     /// selector has `matchExpressions`.
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
 }
@@ -86,7 +86,7 @@ pub(crate) fn is_rendered_by_rmq(object: &Node) -> bool {
 }
 
 /// Returns true if `labels` contains all of `required`.
-pub fn includes(labels: &Labels, required: &Labels) -> bool {
+pub(crate) fn includes(labels: &Labels, required: &Labels) -> bool {
     required.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 

@@ -11,13 +11,13 @@ const MAX_SMALL_GROUP_WORKLOADS: usize = 20;
 
 /// A summary of a broker group that spans many workloads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LargeGroup {
+pub(crate) struct LargeGroup {
     /// The number of workloads.
-    pub workloads: usize,
+    pub(crate) workloads: usize,
     /// The total number of Pods.
-    pub pods: u32,
+    pub(crate) pods: u32,
     /// A selector that matches exactly the Pods of the group, if there is one.
-    pub selector: Option<Selector>,
+    pub(crate) selector: Option<Selector>,
 }
 
 /// The broker groups by namespace and name. Each value holds the summary, and the labels that all its Pods share.
@@ -54,7 +54,7 @@ impl LargeGroups {
 
 impl Inventory {
     /// Returns the group of a broker workload if the group is large; `None` otherwise.
-    pub fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
+    pub(crate) fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
         let broker = self.components_of(workload).find(|component| self.runs_broker(component))?;
         self.large_groups().get(workload, self.broker_group_key(broker).ok()?)
     }

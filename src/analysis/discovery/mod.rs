@@ -36,13 +36,13 @@ mod operator;
 pub(crate) mod pinned;
 mod scripts;
 pub(crate) mod server;
-pub mod shell;
+pub(crate) mod shell;
 mod start;
 mod store;
 #[cfg(test)]
 mod tests;
 mod variables;
-pub mod volume;
+pub(crate) mod volume;
 mod workload;
 mod workload_facts;
 pub(crate) mod zones;
@@ -50,45 +50,47 @@ pub(crate) mod zones;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use config::{Config, ConfigMap, ConfigText, FileId};
+pub use config::{Config, FileId};
+pub(crate) use config::{ConfigMap, ConfigText};
 pub(crate) use config_keys::{ConfigEntries, ConfigLocator, ELECTION_KEYS, config_entries, file_entries};
-pub use container::Container;
-pub use environment::{Environment, Variable, refers_to};
-pub use evidence::{Evidence, EvidenceKind};
+pub(crate) use container::Container;
+pub(crate) use environment::{Environment, Variable, refers_to};
+pub(crate) use evidence::Evidence;
+pub use evidence::EvidenceKind;
 pub(crate) use finder::DetailLevel;
 pub use finder::Finder;
-pub use group::{Membership, SplitGroup};
-pub use index::SelectedPods;
+pub(crate) use group::{Membership, SplitGroup};
 pub(crate) use labels::is_rendered_by_rmq;
-pub use labels::{Expression, Labels, POD_NAME, Selector, includes};
-pub use large_group::LargeGroup;
+pub(crate) use labels::{Expression, Labels, POD_NAME, Selector, includes};
+pub(crate) use large_group::LargeGroup;
 pub use listen::ListenPorts;
-pub use network::{DisruptionBudget, Ingress, Service, ServicePort, TargetPort};
-pub use operator::OperatorManaged;
-pub use scripts::Scripts;
-pub use start::{
+pub use network::{DisruptionBudget, Service};
+pub(crate) use network::{Ingress, ServicePort, TargetPort};
+pub(crate) use operator::OperatorManaged;
+pub(crate) use scripts::Scripts;
+pub(crate) use start::{
     LaunchMethod, Program, ShellLine, StartCommand, has_shutdown_hook, is_shell, pre_stop_command, split_unquoted,
 };
 pub(crate) use store::BLOCK_PROVISIONERS;
-pub use store::DATA_LOSS_PREFIX;
-pub use variables::{Variables, launch_strings};
-pub use workload::{MAX_PODS, NodeConstraint, Workload, required_anti_affinity};
+pub(crate) use variables::{Variables, launch_strings};
+pub use workload::Workload;
+pub(crate) use workload::{MAX_PODS, NodeConstraint, required_anti_affinity};
 
 pub use crate::cluster::Listener;
 pub(crate) use crate::cluster::agent_command as agent;
 use crate::cluster::{Fact, Role};
 use crate::k8s::documents::Identity;
 pub use crate::rocketmq::Image;
-pub use crate::rocketmq::jvm::java_size;
+pub(crate) use crate::rocketmq::jvm::java_size;
 use crate::yaml::FieldPath;
 
 /// The position of an object in the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ObjectPath {
+pub(crate) struct ObjectPath {
     /// The index of the object's document, as passed to [`Finder::add_document`].
-    pub document: usize,
+    pub(crate) document: usize,
     /// The object's path in the document: the root, or an item of a `List`.
-    pub path: FieldPath,
+    pub(crate) path: FieldPath,
 }
 
 /// The RocketMQ components in a set of manifests, with the objects related to them.
@@ -99,21 +101,21 @@ pub struct Inventory {
     /// The RocketMQ containers whose role could not be determined.
     pub unsure: Vec<Unclassified>,
     /// The workloads that run the components.
-    pub workloads: Vec<Workload>,
+    pub(crate) workloads: Vec<Workload>,
     /// All Services in the input, including those of other applications.
-    pub services: Vec<Service>,
+    pub(crate) services: Vec<Service>,
     /// All Ingresses and similar routes in the input.
-    pub ingresses: Vec<Ingress>,
+    pub(crate) ingresses: Vec<Ingress>,
     /// The objects with a beta `apiVersion`, as pairs of the `apiVersion` value and the object's identity.
-    pub betas: Vec<(Fact<String>, Identity)>,
+    pub(crate) betas: Vec<(Fact<String>, Identity)>,
     /// The names of the storage classes that provision block volumes. A new block volume is owned by root.
-    pub disks: BTreeSet<String>,
+    pub(crate) disks: BTreeSet<String>,
     /// All `PodDisruptionBudgets` in the input.
     pub budgets: Vec<DisruptionBudget>,
     /// The `ConfigMaps` that the components mount or read variables from.
-    pub config_maps: Vec<ConfigMap>,
+    pub(crate) config_maps: Vec<ConfigMap>,
     /// The positions of the `ConfigMaps` that no component mounts.
-    pub unmounted: Vec<ObjectPath>,
+    pub(crate) unmounted: Vec<ObjectPath>,
     /// The node ports in the input, each with the first Service that uses it.
     pub node_ports: BTreeMap<u16, Identity>,
     node_volumes: pinned::LocalVolumeNodes,
@@ -129,32 +131,32 @@ pub struct DiscoveredComponent {
     /// The component's role, such as broker or name server.
     pub role: Role,
     /// The index of the component's workload in [`Inventory::workloads`].
-    pub workload: usize,
+    pub(crate) workload: usize,
     /// The container; `None` for a custom resource of the RocketMQ operator, which generates the Pods.
-    pub container: Option<Container>,
+    pub(crate) container: Option<Container>,
     /// The evidence for the component's role.
-    pub evidence: Vec<Evidence>,
+    pub(crate) evidence: Vec<Evidence>,
     /// The config file that the component reads.
     pub config: Config,
     /// The mounted files whose keys mark them as config files for this role, whether or not the component reads them.
-    pub mounted: Vec<FileId>,
+    pub(crate) mounted: Vec<FileId>,
     /// True if the component's config file is unknown, but may be generated from a file in `mounted`.
-    pub can_read_mounted: bool,
+    pub(crate) can_read_mounted: bool,
     /// The index of the component's program in [`StartCommand::programs`], if the command names the program.
-    pub program: Option<usize>,
+    pub(crate) program: Option<usize>,
 }
 
 /// A RocketMQ container whose role could not be determined.
 #[derive(Clone, Debug)]
 pub struct Unclassified {
     /// The kind, namespace and name of the container's workload.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The Helm template that the workload came from, if known.
-    pub template: Option<String>,
+    pub(crate) template: Option<String>,
     /// The name of the container.
-    pub container: String,
+    pub(crate) container: String,
     /// The evidence that the container belongs to RocketMQ.
-    pub evidence: Vec<Evidence>,
+    pub(crate) evidence: Vec<Evidence>,
 }
 
 impl Unclassified {
@@ -195,7 +197,7 @@ impl Inventory {
 
     /// Returns the files of all `ConfigMaps` that a component mounts. Returns `None` if the input lacks the content of
     /// a mounted volume.
-    pub fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
+    pub(crate) fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
         let workload = self.workload(component)?;
         let container = component.container.as_ref()?;
         let mut files = Vec::new();
@@ -212,7 +214,7 @@ impl Inventory {
     }
 
     /// Returns true if a mounted file enables the login of RocketMQ Dashboard, or if the mounted files are unknown.
-    pub fn may_require_login(&self, component: &DiscoveredComponent) -> bool {
+    pub(crate) fn may_require_login(&self, component: &DiscoveredComponent) -> bool {
         let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
             // Matches `loginRequired: true` in YAML, and `rocketmq.config.loginRequired=true` in properties.
@@ -226,17 +228,17 @@ impl Inventory {
 
 impl DiscoveredComponent {
     /// Returns the RocketMQ program that the component's command starts.
-    pub fn program(&self) -> Option<&Program> {
+    pub(crate) fn program(&self) -> Option<&Program> {
         self.container.as_ref()?.start.programs.get(self.program?)
     }
 
     /// Returns the config files that the component is known to read: one for all Pods, or one for each Pod.
-    pub fn files(&self) -> &[FileId] {
+    pub(crate) fn files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { &[] }
     }
 
     /// Returns the value of a config key from an environment variable. Always `None` if the config file is known.
-    pub fn env_setting(&self, key: &str) -> Option<&str> {
+    pub(crate) fn env_setting(&self, key: &str) -> Option<&str> {
         if !matches!(self.config, Config::Unknown(_)) {
             return None;
         }
@@ -247,7 +249,7 @@ impl DiscoveredComponent {
     }
 
     /// Returns the config templates: mounted files that a startup script probably turns into the unknown config file.
-    pub fn templates(&self) -> &[FileId] {
+    pub(crate) fn templates(&self) -> &[FileId] {
         let is_unknown = matches!(self.config, Config::Unknown(_));
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }
     }

@@ -13,43 +13,43 @@ use crate::yaml::{FieldPath, Mapping, Node, Value, string_map};
 #[derive(Clone, Debug)]
 pub struct Service {
     /// The Service's position in the input.
-    pub place: ObjectPath,
+    pub(crate) place: ObjectPath,
     /// The Service's namespace and name.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The Service's `spec.selector`. If empty, the Service selects no Pods.
-    pub selector: Labels,
+    pub(crate) selector: Labels,
     /// The source location of `spec.selector`.
-    pub selector_at: Option<Location>,
+    pub(crate) selector_at: Option<Location>,
     /// The Service's `spec.type`: `ClusterIP`, `NodePort`, `LoadBalancer` or `ExternalName`.
-    pub kind: Fact<String>,
+    pub(crate) kind: Fact<String>,
     /// The first entry of `spec.externalIPs`, if any.
-    pub external: Option<Fact<String>>,
+    pub(crate) external: Option<Fact<String>>,
     /// True if `clusterIP` is `None`, so the Service name resolves to Pod IPs.
     pub is_headless: bool,
     /// True if `publishNotReadyAddresses` is set.
-    pub publishes_unready: bool,
+    pub(crate) publishes_unready: bool,
     /// The Service's ports.
-    pub ports: Vec<ServicePort>,
+    pub(crate) ports: Vec<ServicePort>,
 }
 
 /// A port of a Service.
 #[derive(Clone, Debug)]
-pub struct ServicePort {
+pub(crate) struct ServicePort {
     /// The index of the port in `spec.ports`.
-    pub index: usize,
+    pub(crate) index: usize,
     /// The port's name.
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// The port number that the Service exposes inside the Kubernetes cluster.
-    pub port: u16,
+    pub(crate) port: u16,
     /// The port's `targetPort`.
-    pub target: TargetPort,
+    pub(crate) target: TargetPort,
     /// The port's `nodePort`, if specified.
-    pub node_port: Option<Fact<u16>>,
+    pub(crate) node_port: Option<Fact<u16>>,
 }
 
 /// The Pod port that a Service port targets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TargetPort {
+pub(crate) enum TargetPort {
     /// A port number.
     Number(u16),
     /// The name of a container port.
@@ -58,22 +58,22 @@ pub enum TargetPort {
 
 /// An Ingress, or a similar resource that routes external traffic to Services.
 #[derive(Clone, Debug)]
-pub struct Ingress {
+pub(crate) struct Ingress {
     /// The route's position in the input.
-    pub place: ObjectPath,
+    pub(crate) place: ObjectPath,
     /// The route's kind, namespace and name.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The names of the backend Services. Empty if the route requires authentication.
-    pub services: Vec<Fact<String>>,
+    pub(crate) services: Vec<Fact<String>>,
 }
 
 /// A PodDisruptionBudget.
 #[derive(Clone, Debug)]
 pub struct DisruptionBudget {
     /// The PodDisruptionBudget's namespace and name.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The `spec.selector`. A PodDisruptionBudget without a selector selects no Pods.
-    pub selector: Option<Selector>,
+    pub(crate) selector: Option<Selector>,
 }
 
 impl Service {
@@ -99,17 +99,17 @@ impl Service {
     }
 
     /// Returns true for a NodePort or `LoadBalancer` Service.
-    pub fn is_external(&self) -> bool {
+    pub(crate) fn is_external(&self) -> bool {
         matches!(self.kind.as_str(), "NodePort" | "LoadBalancer")
     }
 
     /// Returns the field that exposes the Service to external clients: its type, or an external IP.
-    pub fn external_exposure(&self) -> Option<&Fact<String>> {
+    pub(crate) fn external_exposure(&self) -> Option<&Fact<String>> {
         if self.is_external() { Some(&self.kind) } else { self.external.as_ref() }
     }
 
     /// Returns true if the Service selects Pods of the workload.
-    pub fn selects(&self, workload: &Workload) -> bool {
+    pub(crate) fn selects(&self, workload: &Workload) -> bool {
         let matches_label = |(key, value): (&String, &String)| match key.as_str() {
             POD_NAME => workload.ordinal(value).is_some(),
             _ => workload.labels.get(key) == Some(value),

@@ -24,23 +24,23 @@ const RESOURCE_KINDS: [(&str, Role, &str); 4] = [
 
 /// The Pods that the RocketMQ operator generates from one custom resource.
 #[derive(Clone, Debug)]
-pub struct OperatorManaged {
+pub(crate) struct OperatorManaged {
     /// The Pods' role.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The number of broker groups.
-    pub groups: u32,
+    pub(crate) groups: u32,
     /// The number of slaves per master.
-    pub replicas: u32,
+    pub(crate) replicas: u32,
     /// True for synchronous replication.
-    pub is_synchronous: bool,
+    pub(crate) is_synchronous: bool,
     /// The Pods' storage type.
-    pub store: Fact<PersistenceType>,
+    pub(crate) store: Fact<PersistenceType>,
     /// The Pods' image.
-    pub image: Option<Fact<Image>>,
+    pub(crate) image: Option<Fact<Image>>,
     /// The Pods' environment variables.
-    pub environment: Environment,
+    pub(crate) environment: Environment,
     /// The Pods' resource requests and limits, and their JVM heap.
-    pub memory: Memory,
+    pub(crate) memory: Memory,
 }
 
 impl OperatorManaged {
@@ -72,7 +72,7 @@ impl OperatorManaged {
     }
 
     /// Returns the Pod names of a broker group, starting with the master. `name` is the name of the custom resource.
-    pub fn pods(&self, name: &str, group: u32) -> Vec<String> {
+    pub(crate) fn pods(&self, name: &str, group: u32) -> Vec<String> {
         let replicas = (1..=self.replicas).map(|replica| format!("{name}-{group}-replica-{replica}-0"));
         [format!("{name}-{group}-master-0")].into_iter().chain(replicas).collect()
     }

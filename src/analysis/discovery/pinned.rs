@@ -81,7 +81,7 @@ fn listed_values(selector: &Node, keys: &[&str]) -> Option<Vec<String>> {
 
 impl Inventory {
     /// Returns the node that a Pod is pinned to, by its spec or by a local `PersistentVolume`.
-    pub fn node_of<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a str> {
+    pub(crate) fn node_of<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a str> {
         if workload.node.is_some() {
             return workload.node.as_deref();
         }

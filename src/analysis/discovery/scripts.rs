@@ -9,17 +9,17 @@ use crate::yaml::Node;
 
 /// The shell code of a component's Pod, as far as the manifests show it.
 #[derive(Clone, Debug, Default)]
-pub struct Scripts {
+pub(crate) struct Scripts {
     /// The script texts. They come from the Pod's `ConfigMaps`, and from the arguments of init containers, `postStart`
     /// hooks and the component's container.
     texts: Vec<Fact<String>>,
     /// The text of the `ConfigMap` script that the container runs as its main command, if any.
-    pub started: Option<Fact<String>>,
+    pub(crate) started: Option<Fact<String>>,
 }
 
 impl Inventory {
     /// Returns the scripts of a component. `pod_spec` is its Pod spec.
-    pub fn scripts(&self, component: &DiscoveredComponent, pod_spec: &Node) -> Scripts {
+    pub(crate) fn scripts(&self, component: &DiscoveredComponent, pod_spec: &Node) -> Scripts {
         let (Some(workload), Some(container)) = (self.workload(component), &component.container) else {
             return Scripts::default();
         };
@@ -65,17 +65,17 @@ impl Inventory {
 
 impl Scripts {
     /// Returns the lines of all scripts, without comments.
-    pub fn lines(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &str> {
         self.texts.iter().flat_map(|text| text.lines()).map(str::trim).filter(|line| !line.starts_with('#'))
     }
 
     /// Returns true if any script line, excluding comments, contains one of `needles`.
-    pub fn mention(&self, needles: &[&str]) -> bool {
+    pub(crate) fn mention(&self, needles: &[&str]) -> bool {
         self.lines().any(|line| needles.iter().any(|needle| line.contains(needle)))
     }
 
     /// Returns the config entries that the scripts write with `echo`, `printf` or a here-document.
-    pub fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
+    pub(crate) fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
         let mut entries = Vec::new();
         for text in &self.texts {
             // `Some` while inside a here-document.

@@ -4,29 +4,29 @@ use std::ops::Range;
 
 /// A parsed shell script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Script {
+pub(crate) struct Script {
     /// The script's commands, in order.
-    pub commands: Vec<Command>,
+    pub(crate) commands: Vec<Command>,
     /// True if the script has only simple commands: no condition, loop, function, subshell or here-document.
-    pub is_plain: bool,
+    pub(crate) is_plain: bool,
 }
 
 /// One simple command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Command {
+pub(crate) struct Command {
     /// The command's words, without quotes.
-    pub words: Vec<String>,
+    pub(crate) words: Vec<String>,
     /// The byte range of each word in the script.
-    pub places: Vec<Range<usize>>,
+    pub(crate) places: Vec<Range<usize>>,
     /// The command's byte range in the script.
-    pub range: Range<usize>,
+    pub(crate) range: Range<usize>,
     /// The shell operator that ends the command.
-    pub end: Terminator,
+    pub(crate) end: Terminator,
 }
 
 /// The operator after a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Terminator {
+pub(crate) enum Terminator {
     /// A newline, a semicolon or the end of the script.
     #[default]
     Line,
@@ -45,7 +45,7 @@ const CONTROL_KEYWORDS: [&str; 18] = [
 ];
 
 /// Parses a shell script.
-pub fn read(text: &str) -> Script {
+pub(crate) fn read(text: &str) -> Script {
     let mut parser =
         Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current_command: None };
     while let Some(character) = parser.peek() {

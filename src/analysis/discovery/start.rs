@@ -11,60 +11,60 @@ use crate::yaml::{FieldPath, Node};
 
 /// What a container runs, according to its `command` and `args`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StartCommand {
+pub(crate) struct StartCommand {
     /// The RocketMQ programs, in the order in which they are started.
-    pub programs: Vec<Program>,
+    pub(crate) programs: Vec<Program>,
     /// The script of `sh -c`, if the container runs one.
-    pub line: Option<ShellLine>,
+    pub(crate) line: Option<ShellLine>,
     /// True if the container sets `command`. Otherwise the image's entrypoint runs.
-    pub has_command: bool,
+    pub(crate) has_command: bool,
     /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
-    pub entrypoint_words: Vec<String>,
+    pub(crate) entrypoint_words: Vec<String>,
     /// True if the container is known to start no server: it runs only `sleep`, `tail` or `rmq`'s ACL sync.
-    pub is_idle: bool,
+    pub(crate) is_idle: bool,
 }
 
 /// The script argument of `sh -c`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ShellLine {
+pub(crate) struct ShellLine {
     /// The field path of the script in the container, such as `command[2]`.
-    pub field: FieldPath,
+    pub(crate) field: FieldPath,
     /// The text of the script.
-    pub text: String,
+    pub(crate) text: String,
     /// True if the script consists of simple commands only. See [`shell::Script::is_plain`].
-    pub is_plain: bool,
+    pub(crate) is_plain: bool,
     /// True if the script runs a command in the background.
-    pub has_background: bool,
+    pub(crate) has_background: bool,
 }
 
 /// A RocketMQ program that a container's command starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Program {
+pub(crate) struct Program {
     /// The program's role.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The command-line token that identifies the program: a script such as `mqbroker`, a main class or a JAR.
-    pub word: String,
+    pub(crate) word: String,
     /// The tokens that precede `word`: `java` and the JVM options. Empty for a script such as `mqbroker`.
-    pub before: Vec<String>,
+    pub(crate) before: Vec<String>,
     /// The program's own arguments, which follow `word`.
-    pub arguments: Vec<String>,
+    pub(crate) arguments: Vec<String>,
     /// How the program is launched.
-    pub call: LaunchMethod,
+    pub(crate) call: LaunchMethod,
     /// True if the program replaces its shell with `exec`.
-    pub is_exec: bool,
+    pub(crate) is_exec: bool,
     /// True if the program is the last command and runs in the foreground.
-    pub is_last: bool,
+    pub(crate) is_last: bool,
     /// The byte range of the program's command in the shell script.
-    pub range: Range<usize>,
+    pub(crate) range: Range<usize>,
     /// The byte offset in the shell script just after `word`, where the program's arguments begin.
-    pub behind: usize,
+    pub(crate) behind: usize,
     /// True if variable assignments precede the program in its command.
-    pub has_assignments: bool,
+    pub(crate) has_assignments: bool,
 }
 
 /// How a program is started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LaunchMethod {
+pub(crate) enum LaunchMethod {
     /// Directly with `java`.
     Java,
     /// With a RocketMQ start script, which remains the parent of the JVM.
@@ -95,7 +95,7 @@ const JAR_PREFIXES: [(&str, Role); 3] =
 
 impl StartCommand {
     /// Reads the `command` and `args` of a container. `expand` substitutes the variable references in an argument.
-    pub fn from_container(container: &Node, expand: impl Fn(&str) -> String) -> Self {
+    pub(crate) fn from_container(container: &Node, expand: impl Fn(&str) -> String) -> Self {
         let container = Container::new(container);
         let mut words: Vec<(FieldPath, String)> = Vec::new();
         for (field, items) in [("command", container.command()), ("args", container.args())] {
@@ -148,7 +148,7 @@ impl StartCommand {
 
 impl Program {
     /// Returns the value of an option that is written as `-c FILE`, `--configFile FILE` or `--configFile=FILE`.
-    pub fn option(&self, names: &[&str]) -> Option<&str> {
+    pub(crate) fn option(&self, names: &[&str]) -> Option<&str> {
         let mut words = self.arguments.iter();
         while let Some(word) = words.next() {
             if names.contains(&word.as_str()) {
@@ -162,7 +162,7 @@ impl Program {
     }
 
     /// Returns the config file path from the program's arguments.
-    pub fn config_path(&self) -> Option<&str> {
+    pub(crate) fn config_path(&self) -> Option<&str> {
         match self.role {
             Role::Proxy => self.option(&["-pc", "--proxyConfigPath"]),
             _ => self.option(&["-c", "--configFile"]),
@@ -170,7 +170,7 @@ impl Program {
     }
 
     /// Returns true if the program runs a broker and a proxy in one process.
-    pub fn is_broker_with_proxy(&self) -> bool {
+    pub(crate) fn is_broker_with_proxy(&self) -> bool {
         let mode = self.option(&["-pm", "--proxyMode"]);
         let is_local = mode.is_some_and(|mode| mode.eq_ignore_ascii_case("local"));
         self.arguments.iter().any(|word| word == "--enable-proxy") || (self.role == Role::Proxy && is_local)
@@ -178,7 +178,7 @@ impl Program {
 }
 
 /// Splits an argument at whitespace, as the unquoted `$@` in RocketMQ's start scripts does.
-pub fn split_unquoted(argument: &str) -> Vec<String> {
+pub(crate) fn split_unquoted(argument: &str) -> Vec<String> {
     // The result of `$(…)` is unknown, so it is not split.
     let mut depth = 0_usize;
     let is_separator = |character: char| {
@@ -193,13 +193,13 @@ pub fn split_unquoted(argument: &str) -> Vec<String> {
 }
 
 /// Returns the command of a container's `preStop` hook.
-pub fn pre_stop_command(container: &Node) -> impl Iterator<Item = &str> {
+pub(crate) fn pre_stop_command(container: &Node) -> impl Iterator<Item = &str> {
     let exec = Container::new(container).pre_stop().and_then(|hook| hook.get("exec"));
     exec.into_iter().flat_map(|exec| exec.items("command")).filter_map(Node::as_str)
 }
 
 /// Returns true if the `preStop` hook stops the JVM, so that the shell need not forward SIGTERM.
-pub fn has_shutdown_hook(container: &Node) -> bool {
+pub(crate) fn has_shutdown_hook(container: &Node) -> bool {
     pre_stop_command(container).any(|word| word.contains("mqshutdown") || word.contains("kill"))
 }
 
@@ -209,7 +209,7 @@ fn basename(word: &str) -> &str {
 }
 
 /// Returns true for the name or path of a shell.
-pub fn is_shell(word: &str) -> bool {
+pub(crate) fn is_shell(word: &str) -> bool {
     SHELLS.contains(&basename(word))
 }
 

@@ -24,9 +24,6 @@ const NON_STORE_DIRECTORIES: [&str; 7] = ["conf", "config", "etc", "log", "logs"
 pub(crate) const BLOCK_PROVISIONERS: [&str; 8] =
     ["ebs", "pd.csi", "disk", "cbs", "rbd", "cinder", "vsphere", "longhorn"];
 
-/// The prefix of every message in [`Workload::loss`], which explains why a restart can lose data.
-pub const DATA_LOSS_PREFIX: &str = "a restart can lose ";
-
 /// Resolves the store directories of a broker or controller, and the volumes that back them.
 #[derive(Clone, Copy)]
 struct StoreResolver<'a> {
@@ -68,15 +65,6 @@ impl Inventory {
         } else {
             msg!("a restart can lose messages: {}", cause)
         })
-    }
-
-    /// Returns the storage type of a broker's messages or a controller's metadata, with the volume if there is one.
-    ///
-    /// # Errors
-    ///
-    /// Returns the reason why the manifests do not determine the storage type.
-    pub fn store(&self, component: &DiscoveredComponent) -> Result<(PersistenceType, Option<&Volume>), String> {
-        self.store_volume(component).map_err(String::from)
     }
 
     /// Returns the storage type of a broker's messages or a controller's metadata, with the volume if there is one.
@@ -149,7 +137,7 @@ impl Inventory {
 
     /// Detects a persistent volume that is mounted at the wrong path. Returns the mount, and the store directory that
     /// the broker writes to instead.
-    pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
+    pub(crate) fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
         let container = component.container.as_ref()?;
         let store = StoreResolver::for_broker(container, self.workload(component)?);
         let file = component.files().first();
@@ -175,7 +163,7 @@ impl Inventory {
 
     /// Guesses the store mount if the config file is unknown. Returns `None` unless exactly one volume could hold the
     /// broker's messages.
-    pub fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
+    pub(crate) fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
         let store = StoreResolver::for_broker(container, workload);
         let mut mounts = container.mounts.iter().filter(|mount| store.could_be_store(mount));
@@ -194,7 +182,7 @@ impl Inventory {
     }
 
     /// Returns true for a broker or a controller, whose data must survive a Pod restart.
-    pub fn needs_persistent_store(&self, component: &DiscoveredComponent) -> bool {
+    pub(crate) fn needs_persistent_store(&self, component: &DiscoveredComponent) -> bool {
         self.runs_broker(component) || self.runs_controller(component)
     }
 

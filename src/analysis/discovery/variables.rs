@@ -9,11 +9,11 @@ use crate::yaml::Node;
 /// The environment variables that have a known value in the manifest. In a value, [`POD_NAME_PLACEHOLDER`] represents
 /// the Pod name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Variables(BTreeMap<String, String>);
+pub(crate) struct Variables(BTreeMap<String, String>);
 
 impl Variables {
     /// Reads the `env` of a container. Later entries can refer to earlier ones.
-    pub fn from_container(container: &Node) -> Self {
+    pub(crate) fn from_container(container: &Node) -> Self {
         let mut variables = Self::default();
         for entry in Container::new(container).env() {
             let Some(name) = entry.name() else { continue };
@@ -29,13 +29,13 @@ impl Variables {
     }
 
     /// Returns the value of a variable.
-    pub fn get(&self, name: &str) -> Option<&str> {
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
         self.0.get(name).map(String::as_str)
     }
 
     /// Looks up an environment variable by the config key that it sets: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` both
     /// match `brokerId`.
-    pub fn setting(&self, key: &str) -> Option<&str> {
+    pub(crate) fn setting(&self, key: &str) -> Option<&str> {
         let normalize = |text: &str| text.chars().filter(|ch| *ch != '_').collect::<String>().to_ascii_lowercase();
         let key = normalize(key);
         let sets_key = |name: &str| {
@@ -47,12 +47,12 @@ impl Variables {
 
     /// Adds a variable that the image or the kubelet sets. A variable of the same name in the manifest takes
     /// precedence.
-    pub fn preset(&mut self, name: &str, value: impl Into<String>) {
+    pub(crate) fn preset(&mut self, name: &str, value: impl Into<String>) {
         self.0.entry(name.to_owned()).or_insert_with(|| value.into());
     }
 
     /// Expands `$(NAME)` as the kubelet does: an unknown name is left unchanged, and `$$` is an escaped dollar sign.
-    pub fn expanded(&self, text: &str) -> String {
+    pub(crate) fn expanded(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
@@ -73,7 +73,7 @@ impl Variables {
     }
 
     /// Expands `$NAME` and `${NAME}` as a shell does. Returns `None` for an unknown variable or any other substitution.
-    pub fn in_shell(&self, text: &str) -> Option<String> {
+    pub(crate) fn in_shell(&self, text: &str) -> Option<String> {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
@@ -91,7 +91,7 @@ impl Variables {
 }
 
 /// Returns the strings of a container that can contain JVM options: its command, arguments and `env` values.
-pub fn launch_strings(container: &Node) -> impl Iterator<Item = &str> {
+pub(crate) fn launch_strings(container: &Node) -> impl Iterator<Item = &str> {
     let container = Container::new(container);
     let values = container.env().filter_map(EnvVar::value);
     container.command_line().chain(values).filter_map(Node::as_str)

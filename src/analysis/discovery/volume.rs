@@ -7,28 +7,28 @@ use crate::k8s::view::{self, Container, PodSpec};
 use crate::yaml::{Mapping, Node};
 
 /// A placeholder for the Pod name, in strings that differ for each Pod of a workload.
-pub const POD_NAME_PLACEHOLDER: char = '\u{e000}';
+pub(crate) const POD_NAME_PLACEHOLDER: char = '\u{e000}';
 
 /// A volume of a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Volume {
+pub(crate) struct Volume {
     /// The name of the volume in the Pod spec.
-    pub name: String,
+    pub(crate) name: String,
     /// Where the volume's files come from.
-    pub source: VolumeSource,
+    pub(crate) source: VolumeSource,
     /// The limit of an `emptyDir`, in bytes.
-    pub size_limit: Option<Fact<u64>>,
+    pub(crate) size_limit: Option<Fact<u64>>,
     /// The storage request of the volume's PVC, in bytes.
-    pub claim_size: Option<Fact<u64>>,
+    pub(crate) claim_size: Option<Fact<u64>>,
     /// The ID of `Remote` storage: its server and path, or its volume ID. Empty for other sources.
-    pub address: String,
+    pub(crate) address: String,
     /// The location of the volume's definition.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
 }
 
 /// Where the files of a volume come from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum VolumeSource {
+pub(crate) enum VolumeSource {
     /// One `ConfigMap`, or several in a projected volume.
     ConfigMaps(Vec<ConfigMapSource>),
     /// A PVC, by name; `None` for a `volumeClaimTemplates` entry, which gives each Pod its own PVC.
@@ -45,31 +45,31 @@ pub enum VolumeSource {
 
 /// A volume's reference to a `ConfigMap`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ConfigMapSource {
+pub(crate) struct ConfigMapSource {
     /// The name of the `ConfigMap`.
-    pub name: String,
+    pub(crate) name: String,
     /// Pairs of key and file path. If empty, every key becomes a file of the same name.
-    pub items: Vec<(String, String)>,
+    pub(crate) items: Vec<(String, String)>,
 }
 
 /// A volume mount of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mount {
+pub(crate) struct Mount {
     /// The name of the volume.
-    pub volume: String,
+    pub(crate) volume: String,
     /// The absolute `mountPath`.
-    pub path: String,
+    pub(crate) path: String,
     /// The `subPath`, or the expanded `subPathExpr`, in which [`POD_NAME_PLACEHOLDER`] represents the Pod name.
-    pub sub_path: Option<String>,
+    pub(crate) sub_path: Option<String>,
     /// True for a `readOnly` mount.
-    pub is_read_only: bool,
+    pub(crate) is_read_only: bool,
     /// The location of the `volumeMounts` entry.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
 }
 
 /// The source of the file at a container path.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FileSource<'a> {
+pub(crate) enum FileSource<'a> {
     /// A file from one of these `ConfigMaps`. The string is the path of the file in the volume.
     ConfigMaps(&'a [ConfigMapSource], String),
     /// A file in a volume that is not backed by `ConfigMaps`.
@@ -80,14 +80,14 @@ pub enum FileSource<'a> {
 
 impl VolumeSource {
     /// Returns true when the files outlive the Pod.
-    pub fn is_persistent(&self) -> bool {
+    pub(crate) fn is_persistent(&self) -> bool {
         matches!(self, Self::Claim(_) | Self::HostPath(_) | Self::Remote)
     }
 }
 
 impl Volume {
     /// Returns the `ConfigMaps` that the volume holds.
-    pub fn config_maps(&self) -> &[ConfigMapSource] {
+    pub(crate) fn config_maps(&self) -> &[ConfigMapSource] {
         match &self.source {
             VolumeSource::ConfigMaps(sources) => sources,
             _ => &[],
@@ -107,7 +107,7 @@ impl ConfigMapSource {
     }
 
     /// Returns the `ConfigMap` key that is projected to this path in the volume.
-    pub fn key<'a>(&'a self, path: &'a str) -> Option<&'a str> {
+    pub(crate) fn key<'a>(&'a self, path: &'a str) -> Option<&'a str> {
         // Without `items`, every key becomes a file of the same name.
         if self.items.is_empty() {
             return Some(path);
@@ -116,7 +116,7 @@ impl ConfigMapSource {
     }
 
     /// Returns the keys that a mount exposes; `None` if it may expose all of them.
-    pub fn exposed_keys<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
+    pub(crate) fn exposed_keys<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
         // A subpath with a variable differs for each Pod, or is unknown.
         let sub_path = mount
             .sub_path
@@ -204,7 +204,7 @@ fn remote_storage_id(volume: &Node) -> String {
 }
 
 /// Returns the mounts of a container. `expand` substitutes the variable references in a `subPathExpr`.
-pub fn mounts(container: &Node, expand: impl Fn(&str) -> String) -> Vec<Mount> {
+pub(crate) fn mounts(container: &Node, expand: impl Fn(&str) -> String) -> Vec<Mount> {
     let mounts = Container::new(container).volume_mounts();
     let parse_mount = |mount: &Node| {
         let text = |key: &str| mount.get(key).and_then(Node::as_str);
@@ -226,7 +226,7 @@ fn trim_trailing_slashes(path: &str) -> &str {
 }
 
 /// Returns the mount that contains a path: the one with the longest matching prefix.
-pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
+pub(crate) fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
     let contains_path = |mount: &&Mount| relative_to(&mount.path, path).is_some();
     mounts.iter().filter(contains_path).max_by_key(|mount| mount.path.len())
 }
@@ -238,7 +238,7 @@ pub(super) fn relative_to<'a>(directory: &str, path: &'a str) -> Option<&'a str>
 }
 
 /// Returns the source of the file at an absolute container path.
-pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileSource<'a> {
+pub(crate) fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileSource<'a> {
     let Some(mount) = mount_of(mounts, path) else { return FileSource::Image };
     let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return FileSource::Image };
     let rest = relative_to(&mount.path, path).unwrap_or_default();
@@ -252,7 +252,7 @@ pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileS
 
 /// Returns a normalized absolute path. Resolves a relative path against `directory`, and returns `None` if `directory`
 /// is `None`.
-pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
+pub(crate) fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
     let joined = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", directory?) };
     let mut segments: Vec<&str> = Vec::new();
     for segment in joined.split('/').filter(|segment| !segment.is_empty() && *segment != ".") {
@@ -266,7 +266,7 @@ pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
 }
 
 /// Returns the working directory after `command` runs in `directory`. Only `cd` changes it. `None` means unknown.
-pub fn directory_after(directory: Option<String>, command: &[String]) -> Option<String> {
+pub(crate) fn directory_after(directory: Option<String>, command: &[String]) -> Option<String> {
     match command {
         [first, target, ..] if first == "cd" => {
             absolute(target, directory.as_deref()).filter(|directory| is_literal_path(directory))
@@ -276,7 +276,7 @@ pub fn directory_after(directory: Option<String>, command: &[String]) -> Option<
 }
 
 /// Returns true for a literal path, without variables or shell syntax.
-pub fn is_literal_path(path: &str) -> bool {
+pub(crate) fn is_literal_path(path: &str) -> bool {
     path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte))
 }
 

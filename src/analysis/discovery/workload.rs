@@ -17,54 +17,54 @@ use crate::yaml::{FieldPath, Mapping, Node, Value, string_map};
 #[derive(Clone, Debug)]
 pub struct Workload {
     /// The document and path at which the input defines the workload.
-    pub place: ObjectPath,
+    pub(crate) place: ObjectPath,
     /// The workload's kind, namespace and name.
     pub identity: Identity,
     /// The location of the workload's `metadata.name`.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
     /// The kind and name of the workload's controlling owner, for a live object.
-    pub owner: Option<(String, String)>,
+    pub(crate) owner: Option<(String, String)>,
     /// The Helm template that rendered the workload, if known.
-    pub template: Option<String>,
+    pub(crate) template: Option<String>,
     /// The number of Pods; `None` if the manifest does not specify it.
-    pub replicas: Option<Fact<u32>>,
+    pub(crate) replicas: Option<Fact<u32>>,
     /// The labels of the workload's Pods.
-    pub labels: Labels,
+    pub(crate) labels: Labels,
     /// The workload's `spec.selector`.
-    pub selector: Option<Selector>,
+    pub(crate) selector: Option<Selector>,
     /// The `serviceName` of a StatefulSet, which gives its Pods their DNS names.
     pub service_name: Option<Fact<String>>,
     /// True if the workload's Pods use the host network.
-    pub is_on_host_network: bool,
+    pub(crate) is_on_host_network: bool,
     /// True if the workload's Pods use the cluster DNS with the default `dnsPolicy` and no `dnsConfig`.
-    pub has_cluster_dns: bool,
+    pub(crate) has_cluster_dns: bool,
     /// The volumes of the workload's Pods.
-    pub volumes: Vec<Volume>,
+    pub(crate) volumes: Vec<Volume>,
     /// The names of the `ConfigMaps` from which the workload's containers read environment variables.
-    pub variables: Vec<String>,
+    pub(crate) variables: Vec<String>,
     /// Whether the workload's Pods are restricted to certain nodes.
-    pub nodes: NodeConstraint,
+    pub(crate) nodes: NodeConstraint,
     /// The node that all Pods of the workload are pinned to, if any.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// The label selectors of required Pod anti-affinity: the workload's Pods never share a node with matching Pods.
-    pub apart: Vec<Selector>,
+    pub(crate) apart: Vec<Selector>,
     /// The label selectors of preferred Pod anti-affinity: the scheduler tries to avoid nodes with matching Pods.
-    pub avoided: Vec<Selector>,
+    pub(crate) avoided: Vec<Selector>,
     /// The location of the Pod spec's `affinity`, if it has one.
-    pub affinity: Option<Location>,
+    pub(crate) affinity: Option<Location>,
     /// True if Stakater Reloader restarts the workload's Pods when a `ConfigMap` changes.
-    pub is_reloaded: bool,
+    pub(crate) is_reloaded: bool,
     /// The location of the `HorizontalPodAutoscaler` that targets the workload, if any.
-    pub scaler: Option<Location>,
+    pub(crate) scaler: Option<Location>,
     /// The Pods that the RocketMQ operator generates, if the workload is one of the operator's custom resources.
-    pub operated: Option<OperatorManaged>,
+    pub(crate) operated: Option<OperatorManaged>,
     /// Why a restart can lose stored data, followed by the fix; `None` if a restart is safe.
-    pub loss: Option<Message>,
+    pub(crate) loss: Option<Message>,
 }
 
 /// The nodes on which Pods may run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NodeConstraint {
+pub(crate) enum NodeConstraint {
     /// Any node with enough capacity.
     Any,
     /// Only nodes that match `nodeName`, `nodeSelector` or required node affinity. Also used for a `DaemonSet`.
@@ -72,7 +72,7 @@ pub enum NodeConstraint {
 }
 
 /// At most this many Pods of one workload are analysed individually.
-pub const MAX_PODS: u32 = 1000;
+pub(crate) const MAX_PODS: u32 = 1000;
 
 /// The path to the Pod spec in a `Console` of the RocketMQ operator.
 const CONSOLE_POD_SPEC_PATH: [&str; 5] = ["spec", "consoleDeployment", "spec", "template", "spec"];
@@ -187,20 +187,20 @@ impl Workload {
     }
 
     /// Returns true for a StatefulSet. Its Pods have the stable names `NAME-0`, `NAME-1` and so on.
-    pub fn is_stateful(&self) -> bool {
+    pub(crate) fn is_stateful(&self) -> bool {
         self.kind() == Some(WorkloadKind::StatefulSet)
     }
 
     /// Returns true if this workload's Pods never share a node with the Pods of `other`, because of required
     /// anti-affinity or because this workload is a `DaemonSet`.
-    pub fn has_anti_affinity(&self, other: &Self) -> bool {
+    pub(crate) fn has_anti_affinity(&self, other: &Self) -> bool {
         let required_selectors = &self.apart;
         self.kind() == Some(WorkloadKind::DaemonSet)
             || required_selectors.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Like [`Self::has_anti_affinity`], but also returns true for preferred anti-affinity.
-    pub fn has_any_anti_affinity(&self, other: &Self) -> bool {
+    pub(crate) fn has_any_anti_affinity(&self, other: &Self) -> bool {
         let preferred_selectors = &self.avoided;
         self.has_anti_affinity(other) || preferred_selectors.iter().any(|selector| selector.matches(&other.labels))
     }
@@ -211,12 +211,12 @@ impl Workload {
     }
 
     /// Returns the replica count, capped at [`MAX_PODS`], for analyses that iterate over Pods.
-    pub fn pods(&self) -> u32 {
+    pub(crate) fn pods(&self) -> u32 {
         self.count().min(MAX_PODS)
     }
 
     /// Returns the name of a Pod of a StatefulSet.
-    pub fn pod_name(&self, ordinal: u32) -> String {
+    pub(crate) fn pod_name(&self, ordinal: u32) -> String {
         crate::cluster::naming::pod(&self.identity.name, ordinal)
     }
 
@@ -233,7 +233,7 @@ impl Workload {
 const NODE_TOPOLOGY_KEYS: [&str; 3] = [pinned::HOSTNAME_LABEL, ZONE_LABEL, REGION_LABEL];
 
 /// Returns the required Pod anti-affinity terms of a Pod spec.
-pub fn required_anti_affinity(spec: Option<&Node>) -> &[Node] {
+pub(crate) fn required_anti_affinity(spec: Option<&Node>) -> &[Node] {
     let field = FieldPath::from(["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     spec.and_then(|spec| spec.at(&field)).and_then(Node::as_sequence).unwrap_or_default()
 }

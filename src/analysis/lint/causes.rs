@@ -8,7 +8,7 @@ use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message};
 
 /// Removes duplicate findings, and those that are only a consequence of another finding.
-pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
+pub(crate) fn root_causes(findings: &Diagnostics) -> Diagnostics {
     let mut filter = RootCauseFilter::new(findings.iter().map(|finding| (finding.code, finding.location)));
     findings
         .iter()

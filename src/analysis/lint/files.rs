@@ -30,13 +30,13 @@ pub struct LintReport {
     /// The checked count: the number of values files, config files and RocketMQ components that were linted.
     pub seen: usize,
     /// The unchecked objects: those whose config keys could not be checked, each with the reason.
-    pub unseen: Vec<String>,
+    pub(crate) unseen: Vec<String>,
     /// The unchecked objects of `unseen`, as translatable messages.
     pub unseen_said: Vec<Message>,
     /// The skipped files, such as unrendered Helm templates, each with the reason.
     pub left: Vec<(SourceId, SkippedFile)>,
     /// True if there are duplicates: two files define the same workload, so they are not meant to be deployed together.
-    pub has_twins: bool,
+    pub(crate) has_twins: bool,
 }
 
 /// Checks values, `RocketMQCluster` documents and manifests. The manifests of all files are checked together.

@@ -34,12 +34,11 @@ use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::yaml::Node;
 
-pub use super::load::kind::{SkippedFile, decode_file, is_acl_file, is_patch, standalone_config_role};
+pub use super::load::kind::{SkippedFile, decode_file};
 pub(crate) use super::load::relevance::has_rmq_specific_key;
-pub use super::load::relevance::is_relevant;
 #[cfg(feature = "cli")]
 pub(crate) use super::load::relevance::{Relevance, classify_relevance, is_ambiguous_values};
-pub use causes::root_causes;
+pub(crate) use causes::root_causes;
 pub(crate) use causes::{RootCauseFilter, is_about_address};
 pub(crate) use code_sets::MESSAGE_LOSS_CODES;
 use context::LintContext;
@@ -49,11 +48,12 @@ pub(crate) use ignore::unknown_code_warning;
 pub(crate) use ignore::without_ignored_warnings;
 #[cfg(feature = "cli")]
 pub(crate) use lookup::{find_code, nearest_rule_name};
-pub use model::{ModelCheck, ModelRule, check_cluster, check_model};
-pub use rules::acl_file_unreadable::check_acl_file;
+pub use model::{ModelCheck, ModelRule};
+pub(crate) use model::{check_cluster, check_model};
+pub(crate) use rules::acl_file_unreadable::check_acl_file;
 pub(crate) use rules::broker_value_type::describe_expected_value;
-pub use rules::object_twice::duplicate_workload_finding;
-pub use rules::removed_api::check_missing_api_version;
+pub(crate) use rules::object_twice::duplicate_workload_finding;
+pub(crate) use rules::removed_api::check_missing_api_version;
 pub(crate) use rules::unknown_broker_key::describe_key_absence;
 pub use rules::{CODES, MODEL_RULES};
 use settings::Completeness;
@@ -62,20 +62,20 @@ pub(crate) use shared::memory::minimum_usage;
 
 /// The result of the manifest checks.
 #[derive(Clone, Debug)]
-pub struct LintResult {
+pub(crate) struct LintResult {
     /// The findings.
-    pub findings: Diagnostics,
+    pub(crate) findings: Diagnostics,
     /// The number of config files in `ConfigMaps` that no Pod mounts.
-    pub unmounted: usize,
+    pub(crate) unmounted: usize,
     /// One message for each broker whose config was not checked. The message says why the config file is unknown.
-    pub unseen: Vec<Message>,
+    pub(crate) unseen: Vec<Message>,
 }
 
 /// Runs the manifest checks on the discovered objects and on the standalone config files in `files`.
 ///
 /// # Diagnostics
 /// Reports the codes in [`CODES`], and the codes of the [`MODEL_RULES`] that also have a manifest check.
-pub fn check_manifests(
+pub(crate) fn check_manifests(
     inventory: &Inventory,
     sources: &Sources,
     documents: &[Node],

@@ -29,7 +29,7 @@ pub enum ModelCheck {
 ///
 /// # Diagnostics
 /// Reports the codes of [`MODEL_RULES`].
-pub fn check_cluster(cluster: &Cluster) -> Diagnostics {
+pub(crate) fn check_cluster(cluster: &Cluster) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let model = Model::from(cluster);
     for rule in MODEL_RULES {
@@ -49,7 +49,7 @@ pub fn check_cluster(cluster: &Cluster) -> Diagnostics {
 ///
 /// # Diagnostics
 /// Reports the codes of the [`MODEL_RULES`] whose check does not need values.
-pub fn check_model(model: &Model) -> Diagnostics {
+pub(crate) fn check_model(model: &Model) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for rule in MODEL_RULES {
         if let ModelCheck::Model(check) | ModelCheck::Both(check, _) = rule.rule {

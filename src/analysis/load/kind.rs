@@ -31,7 +31,7 @@ pub enum SkippedFile {
 
 impl SkippedFile {
     /// Classifies a file that cannot be linted directly. `node` is its only document, if that is valid YAML.
-    pub fn classify(text: &str, node: Option<&Node>) -> Option<Self> {
+    pub(crate) fn classify(text: &str, node: Option<&Node>) -> Option<Self> {
         const HELM_TEMPLATE_MARKERS: [&str; 8] =
             [".Values.", ".Release.", ".Chart.", ".Files.", "{{- define", "{{- include", "{{ include", "{{- end"];
         if text.contains("{{") && HELM_TEMPLATE_MARKERS.iter().any(|marker| text.contains(marker)) {
@@ -57,7 +57,7 @@ impl SkippedFile {
     }
 
     /// Returns the message and the help for a file of this kind.
-    pub fn message_and_help(self, file_name: &str) -> (Message, Message) {
+    pub(crate) fn message_and_help(self, file_name: &str) -> (Message, Message) {
         match self {
             Self::Template => (
                 msg!("`{}` is a Helm template, not a manifest", file_name),
@@ -94,7 +94,7 @@ impl SkippedFile {
 }
 
 /// Returns true for a kustomize patch of a workload: it has no selector, no Pod metadata and no command.
-pub fn is_patch(node: &Node) -> bool {
+pub(crate) fn is_patch(node: &Node) -> bool {
     let kind = node.get("kind").and_then(Node::as_str).and_then(WorkloadKind::from_name);
     let is_workload =
         matches!(kind, Some(WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet));
@@ -150,7 +150,7 @@ pub(crate) fn is_config(file_name: &str, text: &str) -> bool {
 
 /// Returns the server role that a standalone config file is for. If no key identifies the role, returns the first role
 /// for which most keys in the file are valid.
-pub fn standalone_config_role(file: &ConfigText) -> Option<Role> {
+pub(crate) fn standalone_config_role(file: &ConfigText) -> Option<Role> {
     if let Some(role) = config_role(file) {
         return Some(role);
     }
@@ -219,7 +219,7 @@ pub(crate) fn is_config_map_without_kind(node: &Node) -> bool {
 }
 
 /// Returns true for the content of a `plain_acl.yml`.
-pub fn is_acl_file(text: &str) -> bool {
+pub(crate) fn is_acl_file(text: &str) -> bool {
     let begins = |prefix: &str| text.contains(prefix) && text.lines().any(|line| line.starts_with(prefix));
     (begins("accounts:") && text.contains("accessKey")) || begins("globalWhiteRemoteAddresses:")
 }

@@ -24,12 +24,6 @@ pub(crate) enum Relevance {
     Unrelated,
 }
 
-/// Returns true if a file found in a directory should be linted: it mentions RocketMQ, holds `rmq` values, or holds
-/// manifests that may be part of a RocketMQ deployment.
-pub fn is_relevant(text: &str) -> bool {
-    matches!(classify_relevance("", text), Relevance::RocketMq | Relevance::Context)
-}
-
 /// Decides from its name and text how a file relates to RocketMQ. `file_name` may be a path, or empty.
 pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {

@@ -90,8 +90,8 @@ pub struct Effect {
     /// The changed fields that cause the effect.
     pub changes: Vec<String>,
     /// Advice on how to avoid or handle the effect.
-    pub help: Vec<Message>,
-    /// Always empty; kept for API compatibility. See `guide` for the commands to run.
+    pub(crate) help: Vec<Message>,
+    /// Always empty, but a documented key of the JSON output. See `guide` for the commands to run.
     pub commands: Vec<String>,
     /// The file name of the procedure in docs/guides.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -108,7 +108,7 @@ pub struct Plan {
     /// How many objects are new.
     pub added: usize,
     /// How many objects are unchanged.
-    pub same: usize,
+    pub(crate) same: usize,
     /// Descriptions of the changes whose effect could not be assessed. If there are any, `effects` may be incomplete.
     pub unknown: Vec<Message>,
 }
@@ -153,18 +153,6 @@ pub struct ChangeNote {
     pub reason: Option<Message>,
 }
 
-impl From<Plan> for Assessment {
-    /// Wraps a plan. Each of its `unknown` messages becomes a not-assessed note about the whole cluster.
-    fn from(plan: Plan) -> Self {
-        let note = |reason: &Message| ChangeNote {
-            object: String::new(),
-            change: String::new(),
-            reason: Some(reason.clone()),
-        };
-        Self { not_assessed: plan.unknown.iter().map(note).collect(), plan, ..Self::default() }
-    }
-}
-
 impl Assessment {
     /// Marks the checks as not assessed that need these resources, which the user may not list. Other resources are
     /// not assessed as soon as the new manifests contain them.
@@ -191,11 +179,6 @@ impl Assessment {
 }
 
 /// Compares the current state of a cluster with its desired state.
-pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
-    assess(old, new).plan
-}
-
-/// Like [`plan`], but also returns the harmless and unassessed changes, and the workloads that restart.
 pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     let affected_live_objects = old.restricted_to(new);
     let comparison = Comparison::new(affected_live_objects.as_ref().unwrap_or(old), new);

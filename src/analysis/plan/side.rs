@@ -214,13 +214,13 @@ impl<'a> Side<'a> {
     }
 
     /// Returns true if the manifests contain a RocketMQ component.
-    pub fn has_servers(&self) -> bool {
+    pub(crate) fn has_servers(&self) -> bool {
         let components = &self.inventory.parts;
         !components.is_empty()
     }
 
     /// Returns true if both sides have a RocketMQ workload with the same kind and name.
-    pub fn shares_workload_with(&self, other: &Self) -> bool {
+    pub(crate) fn shares_workload_with(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
             let workloads = side.inventory.workloads.iter();
             workloads.map(|workload| label(&workload.identity.kind, &workload.identity.name)).collect()

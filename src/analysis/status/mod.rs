@@ -29,7 +29,8 @@ use serde::Serialize;
 use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
 pub use questions::Answers;
-pub use read::MAX_SNAPSHOT_BYTES;
+#[cfg(feature = "cli")]
+pub(crate) use read::MAX_SNAPSHOT_BYTES;
 pub(crate) use read::{is_collector_script, is_snapshot};
 pub use rules::CODES;
 use topology::Topology;
@@ -67,25 +68,25 @@ pub struct Status {
     /// The overall verdict.
     pub health: Health,
     /// The verdict in a few sentences.
-    pub summary: Vec<Message>,
+    pub(crate) summary: Vec<Message>,
     /// The time of the snapshot, in milliseconds since the Unix epoch.
-    pub time: i64,
+    pub(crate) time: i64,
     /// The broker groups, sorted by name.
     pub broker_groups: Vec<BrokerGroupStatus>,
     /// The answers to the four questions.
     pub answers: Answers,
     /// The consumer groups that have a backlog or dead letters, with the oldest backlog first.
-    pub consumer_groups: Vec<ConsumerGroupStatus>,
+    pub(crate) consumer_groups: Vec<ConsumerGroupStatus>,
     /// Whether each proxy address responded.
-    pub proxies: BTreeMap<String, bool>,
+    pub(crate) proxies: BTreeMap<String, bool>,
     /// The findings, errors first.
     pub findings: Diagnostics,
     /// The result of each check, in the order of [`CODES`].
     pub checks: Vec<Check>,
     /// The collector's failed requests, grouped by server and cause.
-    pub failed_requests: Vec<FailedRequests>,
+    pub(crate) failed_requests: Vec<FailedRequests>,
     /// How to avoid the failed requests.
-    pub hints: Vec<Message>,
+    pub(crate) hints: Vec<Message>,
 }
 
 /// The state of one broker group. A field is `None` if the snapshot does not determine it.
@@ -94,40 +95,39 @@ pub struct Status {
 #[non_exhaustive]
 pub struct BrokerGroupStatus {
     /// The `brokerName`.
-    pub name: String,
+    pub(crate) name: String,
     /// The `brokerClusterName`.
-    pub cluster: String,
+    pub(crate) cluster: String,
     /// The short names of the brokers that act as master. A healthy group has exactly one.
-    pub masters: Option<Vec<String>>,
+    pub(crate) masters: Option<Vec<String>>,
     /// True if the master's `brokerPermission` forbids writes.
-    pub read_only: Option<bool>,
+    pub(crate) read_only: Option<bool>,
     /// The number of in-sync brokers, including the master.
-    pub in_sync: Option<usize>,
+    pub(crate) in_sync: Option<usize>,
     /// The number of known or expected brokers, including the master.
     pub replicas: usize,
     /// The highest commit log disk usage of the group's brokers.
-    pub disk_percent: Option<u64>,
+    pub(crate) disk_percent: Option<u64>,
     /// The age of the master's oldest message.
-    pub oldest_message_seconds: Option<u64>,
+    pub(crate) oldest_message_seconds: Option<u64>,
     /// The master's `fileReservedTime`.
-    pub retention_hours: Option<u64>,
+    pub(crate) retention_hours: Option<u64>,
 }
 
 /// The backlog of one consumer group. A field is `None` if the snapshot does not determine it.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct ConsumerGroupStatus {
+pub(crate) struct ConsumerGroupStatus {
     /// The group's name.
-    pub name: String,
+    pub(crate) name: String,
     /// The number of unconsumed messages, including `retries`.
-    pub lag: Option<i64>,
+    pub(crate) lag: Option<i64>,
     /// The age of the oldest unconsumed message; also `None` without a lag.
-    pub oldest_unconsumed_seconds: Option<u64>,
+    pub(crate) oldest_unconsumed_seconds: Option<u64>,
     /// The number of retries that are due.
-    pub retries: Option<i64>,
+    pub(crate) retries: Option<i64>,
     /// The number of messages in the group's dead-letter topic.
-    pub dead_letters: Option<u64>,
+    pub(crate) dead_letters: Option<u64>,
 }
 
 /// The result of one health check, with the objects that it could not assess.
@@ -139,35 +139,33 @@ pub struct Check {
     /// The result.
     pub state: CheckState,
     /// What the check could not determine.
-    pub unknown: Vec<Gap>,
+    pub(crate) unknown: Vec<Gap>,
     /// What the check does not apply to.
-    pub not_applicable: Vec<Gap>,
+    pub(crate) not_applicable: Vec<Gap>,
 }
 
 /// A gap in a check's coverage: the reason why it left out some servers, broker groups or consumer groups.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
-pub struct Gap {
+pub(crate) struct Gap {
     /// The reason.
-    pub reason: Message,
+    pub(crate) reason: Message,
     /// The names of the affected objects. Empty if the reason applies to the whole cluster.
-    pub subjects: Vec<String>,
+    pub(crate) subjects: Vec<String>,
 }
 
 /// The requests to one server that failed for the same reason.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
-pub struct FailedRequests {
+pub(crate) struct FailedRequests {
     /// The server's address. Empty if the failure concerns no single server.
-    pub address: String,
+    pub(crate) address: String,
     /// The collector's name for the cause, such as `timeout` or `denied`.
-    pub kind: String,
+    pub(crate) kind: String,
     /// The number of failed requests.
-    pub count: usize,
+    pub(crate) count: usize,
     /// The name of the first failed request.
-    pub request: String,
+    pub(crate) request: String,
     /// The error text of the first failed request.
-    pub detail: String,
+    pub(crate) detail: String,
 }
 
 /// Reads the snapshot in `text`, and runs all checks except the `ignored` ones. `name` identifies the input in errors.

@@ -31,7 +31,7 @@ pub struct Answers {
     /// Are consumers keeping up?
     pub consumption: CheckState,
     /// Are unconsumed messages safe from deletion?
-    pub retention: CheckState,
+    pub(crate) retention: CheckState,
 }
 
 /// Whether producers can send.

@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
 
 /// The size limit of a snapshot.
-pub const MAX_SNAPSHOT_BYTES: usize = 64 << 20;
+pub(crate) const MAX_SNAPSHOT_BYTES: usize = 64 << 20;
 
 /// The limit on name servers. It keeps the time to compare their routes linear in the size of the snapshot.
 const MAX_NAME_SERVERS: usize = 100;

@@ -54,7 +54,7 @@ impl Assessment {
     }
 
     /// Returns the median pause in sending, in seconds, if it was measured for this configuration.
-    pub fn median_pause(&self) -> Option<u32> {
+    pub(crate) fn median_pause(&self) -> Option<u32> {
         pause::median_seconds(self.outcome.pause).filter(|_| self.is_pause_measured)
     }
 }

@@ -29,7 +29,7 @@ pub(crate) use status::{Status, UnreadyPodCount};
 
 use crate::analysis::discovery::live::NodeStatus;
 use crate::analysis::discovery::zones::{ZoneRule, ZoneSpread};
-use crate::cluster::model::{Known, Model, ModelSource, PodGroup};
+use crate::cluster::model::{Known, Model, PodGroup};
 use crate::macros::string_enum;
 
 /// The nodes or Pods that fail.
@@ -80,11 +80,11 @@ pub struct Outcome {
     /// The effect on producers.
     pub sending: Sending,
     /// The longest pause in sending, in seconds. It is an estimate unless [`Assessment::is_pause_measured`].
-    pub pause: u32,
+    pub(crate) pause: u32,
     /// The effect on acknowledged messages.
-    pub messages: Messages,
+    pub(crate) messages: Messages,
     /// Why some clients may be unable to connect even if brokers accept messages.
-    pub cut_off: Vec<CutOff>,
+    pub(crate) cut_off: Vec<CutOff>,
     /// The effect on each broker group. Groups with the same outcome share one entry.
     pub groups: Vec<GroupOutcome>,
 }
@@ -94,21 +94,21 @@ pub struct Outcome {
 #[serde(rename_all = "camelCase")]
 pub struct GroupOutcome {
     /// The name of the group's workload.
-    pub group: String,
+    pub(crate) group: String,
     /// The number of groups with this outcome.
     pub count: usize,
     /// The number of brokers in the group.
-    pub brokers: u32,
+    pub(crate) brokers: u32,
     /// The number of brokers that are still running after the failure.
     pub left: u32,
     /// The effect on producers.
-    pub sending: Sending,
+    pub(crate) sending: Sending,
     /// The longest pause in sending, in seconds.
-    pub pause: u32,
+    pub(crate) pause: u32,
     /// The effect on acknowledged messages.
-    pub messages: Messages,
+    pub(crate) messages: Messages,
     /// Why the group keeps or stops accepting messages.
-    pub reason: Reason,
+    pub(crate) reason: Reason,
 }
 
 string_enum! {
@@ -136,21 +136,7 @@ string_enum! {
     }
 }
 
-/// Returns the worst-case outcome of a failure.
-///
-/// # Errors
-///
-/// Returns the reason if the manifests do not contain enough information to determine the outcome.
-pub fn survive(model: &Model, failure: &Failure) -> Result<Outcome, String> {
-    outcome(model, failure).map_err(String::from)
-}
-
-/// Returns the worst-case outcome of a failure, like [`survive`], but with a translatable error message.
-pub(crate) fn outcome(model: &Model, failure: &Failure) -> Known<Outcome> {
-    outcome_from(model, &Status::default(), failure)
-}
-
-/// Like [`outcome`], for a cluster in which some Pods are already down.
+/// Returns the worst-case outcome of a failure, or the reason why it is unknown. Some Pods may already be down.
 pub(crate) fn outcome_from(model: &Model, status: &Status, failure: &Failure) -> Known<Outcome> {
     Ok(evaluation::evaluate_worst_case(model, status, failure, None)?.outcome)
 }
@@ -159,13 +145,6 @@ impl Outcome {
     /// Returns true when sending continues, all messages can be consumed and no client is cut off.
     pub fn is_survived(&self) -> bool {
         self.sending == Sending::GoesOn && self.messages == Messages::Kept && self.cut_off.is_empty()
-    }
-
-    /// Returns the median pause in sending, in seconds. The median was measured only for controller mode, in the
-    /// configuration that `rmq` renders.
-    pub fn median_pause(&self, model: &Model) -> Option<u32> {
-        let is_from_values = model.road == ModelSource::Values;
-        pause::median_seconds(self.pause).filter(|_| is_from_values && pause::is_measured(model))
     }
 
     /// Returns true when no broker fails.
@@ -190,7 +169,7 @@ impl Model {
     }
 
     /// Returns the names of all nodes and Pods in the cluster.
-    pub fn names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         self.nodes.iter().chain(self.pod_groups().flat_map(|pod_group| &pod_group.pods)).map(String::as_str)
     }
 }

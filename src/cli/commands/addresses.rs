@@ -59,8 +59,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     io::write_stdout(&match format {
         "csv" => output::addresses::csv(&rows),
         "json" => output::addresses::json(&rows),
-        "firewalld" => output::addresses::firewalld_in(&rows, language::translator()),
-        _ => output::addresses::table_in(&rows, language::translator()),
+        "firewalld" => output::addresses::firewalld(&rows, language::translator()),
+        _ => output::addresses::table(&rows, language::translator()),
     })
 }
 

@@ -55,7 +55,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 
     let used_images = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = string_arg(matches, "script").and_then(CopyTool::parse) else {
-        io::write_stdout(&images::table(&used_images, language::translator().text))?;
+        io::write_stdout(&images::table(&used_images, language::translator()))?;
         if let Some(hint) = &images::pin_hint(&used_images) {
             session.print_hint(&language::translate_lines(hint));
         }

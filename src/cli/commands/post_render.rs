@@ -189,7 +189,7 @@ fn write_report(matches: &ArgMatches, session: &Session, result: &PostRenderRepo
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match string_arg(matches, "report-format") {
         Some("json") => report::json(&session.sources, result),
-        _ => report::text_in(&session.sources, result, language::translator()),
+        _ => report::text(&session.sources, result, language::translator()),
     };
     // `is_stdin` tests for the path `-`, which means stderr for the report.
     if inputs::is_stdin(&path) {

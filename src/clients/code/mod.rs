@@ -233,7 +233,7 @@ fn generate_files(
 }
 
 /// Returns the command that creates a topic; `None` if there is no toolbox to run it in.
-pub fn topic_command(access: &Access, topic: &str) -> Option<String> {
+pub(crate) fn topic_command(access: &Access, topic: &str) -> Option<String> {
     let toolbox = access.has_toolbox.then(|| naming::toolbox(&access.release.name))?;
     let (namespace, cluster_name) = (&access.release.namespace, &access.cluster_name);
     Some(format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh mqadmin updateTopic -c {cluster_name} -t {topic}"))

@@ -16,8 +16,8 @@ use crate::cluster::reach::Access;
 use crate::i18n::{Language, Localized};
 use crate::macros::string_enum;
 
-pub use record::{Record, records, records_with_addresses};
-pub use snippet::{Snippet, snippet, snippet_with_comments};
+pub(crate) use record::{Record, records, records_with_addresses};
+pub(crate) use snippet::{Snippet, snippet, snippet_with_comments};
 
 string_enum! {
     /// How CoreDNS is configured to resolve the names of a cluster.
@@ -33,12 +33,12 @@ string_enum! {
 
 impl Strategy {
     /// Returns the strategy that the values specify, if any.
-    pub fn configured(access: &Access) -> Option<Self> {
+    pub(crate) fn configured(access: &Access) -> Option<Self> {
         Self::parse(access.dns_strategy.as_str())
     }
 
     /// Returns the strategy that the values specify. Defaults to `hosts`.
-    pub fn configured_or_default(access: &Access) -> Self {
+    pub(crate) fn configured_or_default(access: &Access) -> Self {
         Self::configured(access).unwrap_or(Self::Hosts)
     }
 }

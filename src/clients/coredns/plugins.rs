@@ -46,17 +46,17 @@ const REMOVED_FEATURES: [(&str, &str, &str); 8] = [
 ];
 
 /// Returns true for a built-in plugin.
-pub fn is_plugin(name: &str) -> bool {
+pub(crate) fn is_plugin(name: &str) -> bool {
     PLUGINS.split(' ').any(|known| known == name)
 }
 
 /// Returns a diagnostic if the plugin is not built into CoreDNS.
-pub fn plugin(name: &str) -> Option<Diagnostic> {
+pub(crate) fn plugin(name: &str) -> Option<Diagnostic> {
     check_name(name, name, &msg!("plugin `{}`", name), PLUGINS)
 }
 
 /// Returns a diagnostic if a built-in plugin does not accept the option.
-pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
+pub(crate) fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     // Each line starts with the name of its plugin. Options of other plugins are not checked.
     let known_options = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
     let qualified_name = format!("{plugin} {name}");

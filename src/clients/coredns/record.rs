@@ -8,21 +8,21 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The DNS record of a name server or broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Record {
+pub(crate) struct Record {
     /// The role of the server.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The name that clients connect to.
-    pub name: String,
+    pub(crate) name: String,
     /// The IP address of the node; `None` if the values specify a host name instead.
-    pub address: Option<Ipv4Addr>,
+    pub(crate) address: Option<Ipv4Addr>,
     /// The node's address as specified in the values.
-    pub node: String,
+    pub(crate) node: String,
     /// The port on the node.
-    pub port: u32,
+    pub(crate) port: u32,
     /// The FQDN of the in-cluster Service of this name server or broker.
-    pub service: String,
+    pub(crate) service: String,
     /// The port of the in-cluster Service.
-    pub service_port: u32,
+    pub(crate) service_port: u32,
 }
 
 /// Returns a record for every name that must resolve, name servers first.
@@ -30,7 +30,7 @@ pub struct Record {
 /// # Errors
 ///
 /// RMQ029 if the cluster does not advertise names.
-pub fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
+pub(crate) fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
     let all_records: Vec<Record> =
         access.endpoints.iter().filter_map(|endpoint| endpoint_record(access, endpoint)).collect();
     if all_records.is_empty() { Err(no_names_error(access)) } else { Ok(all_records) }
@@ -41,7 +41,7 @@ pub fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
 /// # Errors
 ///
 /// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
-pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
+pub(crate) fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
     let all_records = records(access)?;
     // Manifests can advertise a name without giving the IP address behind it. The address is then a placeholder.
     let lacks_address = |endpoint: &Endpoint| {

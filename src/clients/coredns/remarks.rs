@@ -12,7 +12,7 @@ const PUBLIC_SUFFIXES: [&str; 24] = [
 
 /// Checks `external.domain`, the domain of the advertised DNS names. The commands that configure the cluster DNS print
 /// these diagnostics.
-pub fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
+pub(crate) fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &access.external.domain;
     let diagnostics = if domain.is_empty() { Some(no_domain_info(access)) } else { check_domain(access, strategy) };
     diagnostics.into_iter().collect()
@@ -20,7 +20,7 @@ pub fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
 
 /// Returns the diagnostics of [`check_names`]. If none is an error, adds a reminder that `NodeLocal DNSCache` must
 /// also resolve the names.
-pub fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
+pub(crate) fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
     let mut diagnostics = check_names(access, strategy);
     if !diagnostics.has_errors() {
         diagnostics.push(node_local(access, "merge"));
@@ -39,7 +39,7 @@ After you apply the change:
 /// Returns a reminder that `NodeLocal DNSCache` must also resolve the advertised names.
 ///
 /// `subcommand` is the `rmq coredns` subcommand to suggest in the help text.
-pub fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
+pub(crate) fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
     let message = msg!(
         "NodeLocal DNSCache would not forward the RocketMQ names to CoreDNS, because they are outside `{}`",
         access.cluster_domain

@@ -28,11 +28,11 @@ const TTL: u32 = 60;
 
 /// Lines of a Corefile, without the outer indentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Snippet {
+pub(crate) struct Snippet {
     /// A plugin block for `hosts`, a server block for `zone`, or one line per name for `rewrite`.
-    pub lines: Vec<String>,
+    pub(crate) lines: Vec<String>,
     /// Only the address entries of the `hosts` block, for merging into an existing block.
-    pub entries: Vec<String>,
+    pub(crate) entries: Vec<String>,
 }
 
 /// Returns the Corefile lines for a strategy. Only `zone` uses `port`, as the port of its server block.
@@ -40,7 +40,7 @@ pub struct Snippet {
 /// # Errors
 ///
 /// RMQ029 when there is no name to resolve; RMQ030 when a line needs an address that the values do not give.
-pub fn snippet(access: &Access, strategy: Strategy, port: u16) -> Result<Snippet, Diagnostics> {
+pub(crate) fn snippet(access: &Access, strategy: Strategy, port: u16) -> Result<Snippet, Diagnostics> {
     if strategy == Strategy::Rewrite {
         let rule = |Record { name, service, .. }| format!("rewrite name exact {name} {service} answer auto");
         return Ok(Snippet { lines: records(access)?.into_iter().map(rule).collect(), entries: Vec::new() });
@@ -61,7 +61,7 @@ pub fn snippet(access: &Access, strategy: Strategy, port: u16) -> Result<Snippet
 /// # Errors
 ///
 /// Returns the errors of [`snippet`].
-pub fn snippet_with_comments(
+pub(crate) fn snippet_with_comments(
     access: &Access,
     strategy: Strategy,
     port: u16,

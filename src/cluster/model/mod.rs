@@ -12,10 +12,6 @@ use crate::diagnostic::{Diagnostic, Message};
 use crate::rocketmq::Version;
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType};
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster_model::*;
-
 /// A value, or a message that explains why the value is unknown.
 pub type Known<T> = Result<T, Message>;
 
@@ -23,15 +19,15 @@ pub type Known<T> = Result<T, Message>;
 #[derive(Clone, Debug)]
 pub struct Model {
     /// The kind of input that the model was built from: values or manifests.
-    pub road: ModelSource,
+    pub(crate) road: ModelSource,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
-    pub accepts_data_loss: bool,
+    pub(crate) accepts_data_loss: bool,
     /// The number of name servers in each cluster.
-    pub name_servers: Vec<Fact<u32>>,
+    pub(crate) name_servers: Vec<Fact<u32>>,
     /// The name server Pods, with one `PodGroup` for each set of name servers.
-    pub registries: Vec<PodGroup>,
+    pub(crate) registries: Vec<PodGroup>,
     /// The controllers that elect masters.
-    pub controllers: Vec<Controllers>,
+    pub(crate) controllers: Vec<Controllers>,
     /// The brokers, in sets that share their settings.
     pub brokers: Vec<Brokers>,
     /// The proxies.
@@ -39,18 +35,18 @@ pub struct Model {
     /// The names of the known Kubernetes nodes.
     pub nodes: Vec<String>,
     /// The broker groups whose names are known.
-    pub groups: Vec<Group>,
+    pub(crate) groups: Vec<Group>,
     /// Every container.
-    pub containers: Vec<Container>,
+    pub(crate) containers: Vec<Container>,
     /// The RocketMQ Dashboard instances.
-    pub consoles: Vec<Console>,
+    pub(crate) consoles: Vec<Console>,
     /// The sizes of the log volumes, in bytes.
-    pub log_volumes: Vec<Fact<u64>>,
+    pub(crate) log_volumes: Vec<Fact<u64>>,
 }
 
 /// The kind of input that describes a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ModelSource {
+pub(crate) enum ModelSource {
     /// `rmq` values.
     Values,
     /// Kubernetes manifests, including third-party ones.
@@ -66,30 +62,30 @@ impl ModelSource {
 
 /// A set of controllers.
 #[derive(Clone, Debug)]
-pub struct Controllers {
+pub(crate) struct Controllers {
     /// The number of replicas.
-    pub replicas: Fact<u32>,
+    pub(crate) replicas: Fact<u32>,
     /// The kind of volume that stores the Raft log.
-    pub store: Known<Fact<PersistenceType>>,
+    pub(crate) store: Known<Fact<PersistenceType>>,
     /// The controller Pods.
-    pub team: PodGroup,
+    pub(crate) team: PodGroup,
 }
 
 /// A group of Pods that are replicas of each other.
 #[derive(Clone, Debug, Default)]
 pub struct PodGroup {
     /// The name of the workload that owns the Pods. If several workloads do, this is the name of the first.
-    pub name: String,
+    pub(crate) name: String,
     /// The Pod names.
     pub pods: Vec<String>,
     /// The node of each Pod, if the Pods are pinned to nodes.
-    pub nodes: Vec<String>,
+    pub(crate) nodes: Vec<String>,
     /// True if the Pods have Pod anti-affinity, which spreads them across nodes.
     /// For name servers and proxies, it is only preferred, not required, unless the next field is set.
-    pub is_apart: bool,
+    pub(crate) is_apart: bool,
     /// The name of the anti-affinity group: Pods of all `PodGroup`s with the same name here run on distinct nodes.
     /// `None` if these Pods may share a node with those of other groups.
-    pub circle: Option<String>,
+    pub(crate) circle: Option<String>,
 }
 
 impl PodGroup {
@@ -110,7 +106,7 @@ impl PodGroup {
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The proxy Pods. Their names are placeholders, because a Deployment generates the real ones.
-    pub team: PodGroup,
+    pub(crate) team: PodGroup,
     /// The node that external clients connect to, if their address belongs to exactly one node.
     pub entrance: Option<String>,
 }
@@ -119,44 +115,44 @@ pub struct Proxies {
 #[derive(Clone, Debug)]
 pub struct Brokers {
     /// The name of the set in diagnostics.
-    pub label: String,
+    pub(crate) label: String,
     /// The RocketMQ version.
-    pub version: Known<Fact<Version>>,
+    pub(crate) version: Known<Fact<Version>>,
     /// The config keys that this version reads.
-    pub keys: Known<KnownKeys>,
+    pub(crate) keys: Known<KnownKeys>,
     /// The entries of the config files, without duplicate key-value pairs.
-    pub config: Known<Vec<ConfigEntry>>,
+    pub(crate) config: Known<Vec<ConfigEntry>>,
     /// The replication mode.
-    pub mode: Known<Mode>,
+    pub(crate) mode: Known<Mode>,
     /// The number of brokers in each group.
-    pub replicas: Known<Fact<u32>>,
+    pub(crate) replicas: Known<Fact<u32>>,
     /// The Pod anti-affinity between the brokers of a group.
-    pub anti_affinity: Known<Fact<AntiAffinity>>,
+    pub(crate) anti_affinity: Known<Fact<AntiAffinity>>,
     /// The kind of volume that stores the messages.
-    pub store: Known<Fact<PersistenceType>>,
+    pub(crate) store: Known<Fact<PersistenceType>>,
     /// Set if the store volume is mounted at the wrong path: (the mount path, the directory that the brokers write to).
-    pub misplaced: Option<(Fact<String>, String)>,
+    pub(crate) misplaced: Option<(Fact<String>, String)>,
     /// The requested PVC size in bytes.
-    pub claim_size: Option<Fact<u64>>,
+    pub(crate) claim_size: Option<Fact<u64>>,
     /// The kind of address that the brokers advertise.
-    pub advertised: Known<Fact<Advertised>>,
+    pub(crate) advertised: Known<Fact<Advertised>>,
     /// How the brokers are exposed to external clients.
-    pub exposure: Exposure,
+    pub(crate) exposure: Exposure,
     /// The Pods of each broker group. If a group spans several `Brokers` values, only one of them lists the group.
     pub teams: Vec<PodGroup>,
     /// The reason why the broker groups could not be determined. If set, `teams` is empty.
-    pub unknown_teams: Option<Message>,
+    pub(crate) unknown_teams: Option<Message>,
     /// The write quorum: how many replicas must store a message before it is acknowledged.
-    pub acknowledged: Known<WriteQuorum>,
+    pub(crate) acknowledged: Known<WriteQuorum>,
 }
 
 /// The replicas required to acknowledge a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct WriteQuorum {
+pub(crate) struct WriteQuorum {
     /// The number of brokers that must be available for the group to accept messages.
-    pub needs: u32,
+    pub(crate) needs: u32,
     /// The number of brokers that store each acknowledged message when all brokers are available.
-    pub holders: u32,
+    pub(crate) holders: u32,
 }
 
 impl Brokers {
@@ -170,55 +166,55 @@ impl Brokers {
     }
 
     /// Returns true if the brokers are known to use this replication mode.
-    pub fn has_mode(&self, mode: Mode) -> bool {
+    pub(crate) fn has_mode(&self, mode: Mode) -> bool {
         self.mode.as_ref() == Ok(&mode)
     }
 }
 
 /// A broker group: the brokers that share one `brokerName`.
 #[derive(Clone, Debug)]
-pub struct Group {
+pub(crate) struct Group {
     /// The name of the group in diagnostics: its index, or the name of its workload.
-    pub label: String,
+    pub(crate) label: String,
     /// Identifies the name servers that the group registers with. Groups that share name servers need distinct names.
-    pub registry: String,
+    pub(crate) registry: String,
     /// `brokerName`.
-    pub name: Fact<String>,
+    pub(crate) name: Fact<String>,
     /// The brokers whose IDs are known.
-    pub members: Vec<Member>,
+    pub(crate) members: Vec<Member>,
     /// The Raft peer list (`dLegerPeers`), in DLedger mode.
-    pub peers: Option<Fact<String>>,
+    pub(crate) peers: Option<Fact<String>>,
     /// The number of Pods that share one broker ID because they belong to one workload; `None` if the IDs are unique.
-    pub repeated: Option<Fact<u32>>,
+    pub(crate) repeated: Option<Fact<u32>>,
 }
 
 /// One broker of a group.
 #[derive(Clone, Debug)]
-pub struct Member {
+pub(crate) struct Member {
     /// `dLegerSelfId`, or `brokerId`.
-    pub id: String,
+    pub(crate) id: String,
     /// The broker's FQDN, and the port that its peers connect to.
-    pub address: Known<(String, u32)>,
+    pub(crate) address: Known<(String, u32)>,
 }
 
 /// A container and its JVM.
 #[derive(Clone, Debug)]
-pub struct Container {
+pub(crate) struct Container {
     /// The name in diagnostics: the section of the values, or the workload.
-    pub name: String,
+    pub(crate) name: String,
     /// The component that the container runs.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The container resources and JVM settings.
-    pub memory: Memory,
+    pub(crate) memory: Memory,
 }
 
 /// A RocketMQ Dashboard instance.
 #[derive(Clone, Debug)]
-pub struct Console {
+pub(crate) struct Console {
     /// True if the dashboard is exposed outside the Kubernetes cluster.
-    pub is_outside: Fact<bool>,
+    pub(crate) is_outside: Fact<bool>,
     /// True if the dashboard requires a login, or if the user explicitly allows access without one.
-    pub is_guarded: bool,
+    pub(crate) is_guarded: bool,
 }
 
 /// A finding and the workloads that it affects.
@@ -227,7 +223,7 @@ pub struct WorkloadFinding {
     /// The finding.
     pub finding: Diagnostic,
     /// The line number of the finding.
-    pub line: usize,
+    pub(crate) line: usize,
     /// The names of the affected workloads; empty if all are affected.
-    pub workloads: Vec<String>,
+    pub(crate) workloads: Vec<String>,
 }

@@ -18,7 +18,7 @@ use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
 #[derive(Clone, Debug)]
 pub struct Access {
     /// Whether the cluster was described by values or by manifests.
-    pub road: ModelSource,
+    pub(crate) road: ModelSource,
     /// The release name and the namespace.
     pub release: Release,
     /// RocketMQ's `brokerClusterName`.
@@ -26,17 +26,17 @@ pub struct Access {
     /// The DNS domain of the Kubernetes cluster.
     pub cluster_domain: String,
     /// How the cluster DNS is configured to resolve the advertised names.
-    pub dns_strategy: Fact<DnsStrategy>,
+    pub(crate) dns_strategy: Fact<DnsStrategy>,
     /// The Kubernetes nodes, with their addresses.
     pub nodes: Fact<Vec<ClusterNode>>,
     /// How the cluster is exposed to external clients.
-    pub external: External,
+    pub(crate) external: External,
     /// The name servers, followed by the brokers in the order of group and ordinal.
     pub endpoints: Vec<Endpoint>,
     /// The other endpoints: standalone controllers, proxies, RocketMQ Dashboard and metrics.
     pub services: Vec<Endpoint>,
     /// True if Kubernetes allocates the name servers' node ports. The port numbers are then not in the input.
-    pub has_chosen_ports: bool,
+    pub(crate) has_chosen_ports: bool,
     /// True if there is a toolbox Pod for `mqadmin`.
     pub has_toolbox: bool,
     /// True if ACL is enabled, so that clients need credentials.
@@ -100,7 +100,7 @@ impl From<&Cluster> for Access {
 
 impl Access {
     /// Returns the hosts that a TLS certificate must cover. Wildcards replace Pod names, so new Pods are covered too.
-    pub fn hosts(&self) -> BTreeSet<String> {
+    pub(crate) fn hosts(&self) -> BTreeSet<String> {
         // A Pod's FQDN, `POD.SERVICE.…`, becomes `*.SERVICE.…`.
         let wildcard = |endpoint: &Endpoint| endpoint.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
         let service_names = |endpoint: &Endpoint| {

@@ -12,21 +12,17 @@ use crate::rocketmq::ports;
 pub use access::{Access, Tls};
 pub use position::{Connection, Name, Position, Reach, Resolver, Verdict};
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::cluster_reach::*;
-
 /// A server port that clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint {
     /// The component that listens on the port.
     pub role: Role,
     /// The name of the Pod.
-    pub pod: String,
+    pub(crate) pod: String,
     /// The name of the Pod's external Service. It is meaningful only if the Pod is exposed through a Service.
-    pub service: String,
+    pub(crate) service: String,
     /// The fully qualified DNS name of the Pod, or `POD-IP` for a broker that has none.
-    pub fqdn: String,
+    pub(crate) fqdn: String,
     /// The port that the process listens on.
     pub port: u32,
     /// The ports for traffic between replicas of the same group, such as replication or Raft.
@@ -62,22 +58,22 @@ impl Endpoint {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExternalEndpoint {
     /// The advertised DNS name; `None` if the cluster advertises IP addresses.
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// The name of the node, or of the `LoadBalancer` Service.
-    pub at: String,
+    pub(crate) at: String,
     /// The IPv4 address or DNS name of the node or load balancer. The advertised name must resolve to it.
-    pub address: String,
+    pub(crate) address: String,
     /// The port on the node or load balancer.
     pub port: u32,
     /// True for a node, false for a load balancer.
-    pub is_node: bool,
+    pub(crate) is_node: bool,
 }
 
 impl ExternalEndpoint {
     /// The placeholder for a node address, which manifests do not contain.
-    pub const NODE: &str = "NODE";
+    pub(crate) const NODE: &str = "NODE";
     /// The placeholder for a load balancer address.
-    pub const LOAD_BALANCER: &str = "LOAD-BALANCER";
+    pub(crate) const LOAD_BALANCER: &str = "LOAD-BALANCER";
 
     /// Creates an endpoint without an advertised DNS name.
     fn from_address(external: ExternalAddress, port: u32) -> Self {
@@ -91,7 +87,7 @@ impl ExternalEndpoint {
     }
 
     /// Returns the host that clients connect to: the advertised name if there is one, otherwise the address.
-    pub fn host(&self) -> &str {
+    pub(crate) fn host(&self) -> &str {
         self.name.as_deref().unwrap_or(&self.address)
     }
 }

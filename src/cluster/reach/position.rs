@@ -46,14 +46,14 @@ pub enum Verdict {
 #[serde(rename_all = "camelCase")]
 pub struct Reach {
     /// Where the client runs.
-    pub position: Position,
+    pub(crate) position: Position,
     /// Whether the client can connect.
     pub verdict: Verdict,
     /// True if the verdict depends on something that the input does not show, or holds only for some clients.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_unsure: bool,
     /// The reason for the verdict.
-    pub reason: &'static str,
+    pub(crate) reason: &'static str,
     /// The reason in Chinese.
     #[serde(skip)]
     pub reason_zh: &'static str,
@@ -104,7 +104,7 @@ pub enum Resolver {
 #[serde(rename_all = "camelCase")]
 pub struct Connection {
     /// The component that accepts the connection.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The name of the Pod, or of the Service in front of it.
     pub pod: String,
     /// The address of a node or load balancer, or the DNS name of a Pod or Service.
@@ -153,7 +153,7 @@ impl Access {
     }
 
     /// Returns whether and how a client at `position` can connect directly to the brokers.
-    pub fn reach_brokers(&self, position: Position) -> Reach {
+    pub(crate) fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
         let (verdict, reason, remedy) = self.connectivity_verdict(position);
         let reachable: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };

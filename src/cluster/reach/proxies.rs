@@ -7,7 +7,7 @@ use crate::i18n::Localized;
 
 impl Access {
     /// Returns whether and how a gRPC client at `position` can connect. Only proxies support gRPC.
-    pub fn reach_by_grpc(&self, position: Position) -> Reach {
+    pub(crate) fn reach_by_grpc(&self, position: Position) -> Reach {
         let unreachable_because =
             |reason: Localized, remedy: Localized| Reach::new(position, Verdict::Fails, reason, Some(remedy));
         let is_grpc = true;

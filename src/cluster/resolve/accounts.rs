@@ -112,7 +112,7 @@ fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, dia
 
 /// Returns the command that creates an ACL user's Secret with a random password.
 /// With `is_admin`, the Secret also holds `username=admin`.
-pub fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
+pub(crate) fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
     let username_flag = if is_admin { " --from-literal=username=admin" } else { "" };
     format!(
         "kubectl -n {namespace} create secret generic {secret}{username_flag} --from-literal=password={}",
@@ -121,6 +121,6 @@ pub fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
 }
 
 /// Returns a shell expression that generates a random password.
-pub fn password_command() -> &'static str {
+pub(crate) fn password_command() -> &'static str {
     "$(head -c 99 /dev/urandom | base64 -w 0 | tr -d +/= | head -c 32)"
 }

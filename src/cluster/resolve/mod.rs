@@ -36,9 +36,9 @@ use crate::values::schema::{Fields, defaults};
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
 use crate::yaml::{Node, string_map};
 
-pub use accounts::{password_command, secret_command};
+pub(crate) use accounts::{password_command, secret_command};
 pub use release::RequestedRelease;
-pub use tls::certificate_command;
+pub(crate) use tls::certificate_command;
 pub(crate) use tls::tls_secret_command;
 
 /// The values and their source locations.

@@ -35,7 +35,7 @@ impl RequestedRelease {
     pub(crate) const DEFAULT_NAME: &str = "rocketmq";
 
     /// Returns the namespace that the user explicitly requested. It applies to objects that specify no namespace.
-    pub fn known_namespace(&self) -> Option<&str> {
+    pub(crate) fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.explicit_helm_namespace())
     }
 

@@ -32,7 +32,7 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
 }
 
 /// Returns the command that creates a TLS Secret.
-pub fn certificate_command(namespace: &str, secret: &str) -> String {
+pub(crate) fn certificate_command(namespace: &str, secret: &str) -> String {
     format!("kubectl -n {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key")
 }
 

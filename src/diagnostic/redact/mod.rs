@@ -17,7 +17,7 @@ use serde::de::IgnoredAny;
 pub(crate) use public::{is_free_text_field, is_non_secret_field, is_non_secret_map};
 
 /// The replacement text for a secret.
-pub const MASK: &str = "********";
+pub(crate) const MASK: &str = "********";
 
 /// Substrings that mark a key as secret. They are matched in lower case and without separators.
 ///
@@ -58,7 +58,7 @@ const NON_SECRET_KEY_SUFFIXES: [&str; 11] = [
 
 /// The kind of text to search, which determines the syntax that is recognised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TextKind {
+pub(crate) enum TextKind {
     /// A single value. A key must be followed by `:` or `=`, unless it is a command-line option.
     Value,
     /// Lines of a file. Whitespace also separates a key from its value, and every `value:` field counts as secret.
@@ -88,7 +88,7 @@ fn has_misspelt_password(key: &str) -> bool {
 
 /// Returns true if a mapping under the key `name` only refers to a secret, and so need not be masked. An example is
 /// `secret: {secretName: a}` in a volume.
-pub fn is_secret_reference_key(name: &str) -> bool {
+pub(crate) fn is_secret_reference_key(name: &str) -> bool {
     let normalized = normalize_key_name(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| normalized.ends_with(end))
 }
@@ -99,7 +99,7 @@ fn normalize_key_name(name: &str) -> String {
 }
 
 /// Returns the byte ranges of all secrets in a text, in order.
-pub fn find_secrets(text: &str, kind: TextKind) -> Vec<Range<usize>> {
+pub(crate) fn find_secrets(text: &str, kind: TextKind) -> Vec<Range<usize>> {
     let mut secrets = Vec::new();
     let mut from = 0;
     while let Some(word) = next_word(text, from) {
@@ -122,7 +122,7 @@ fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
 }
 
 /// Replaces each secret in a text with [`MASK`].
-pub fn hide(text: &str, kind: TextKind) -> String {
+pub(crate) fn hide(text: &str, kind: TextKind) -> String {
     // In invalid JSON the end of a value is unknown, so everything after the first secret is dropped.
     let is_invalid_json = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
     let mut masked = String::new();
@@ -139,7 +139,7 @@ pub fn hide(text: &str, kind: TextKind) -> String {
 }
 
 /// Masks the secrets in the parts of a message that are between backticks.
-pub fn hide_in_quotes(message: &str) -> String {
+pub(crate) fn hide_in_quotes(message: &str) -> String {
     if !message.contains('`') {
         return message.to_owned();
     }

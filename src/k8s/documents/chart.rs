@@ -20,19 +20,19 @@ pub fn disabled_template_comment(text: &str) -> Option<Range<usize>> {
 
 /// The chart and template that produced a document, according to Helm's markers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Origin {
+pub(crate) struct Origin {
     /// The path in the `# Source:` comment of Helm 3, `CHART/templates/FILE`.
-    pub source: Option<String>,
+    pub(crate) source: Option<String>,
     /// The path in the annotation of Helm 4, `CHART/templates/FILE`.
-    pub filename: Option<String>,
+    pub(crate) filename: Option<String>,
 }
 
 impl Origin {
     /// The annotation that Helm 4 uses to map a post-renderer's output back to files.
-    pub const FILENAME: &'static str = "postrenderer.helm.sh/postrender-filename";
+    pub(crate) const FILENAME: &'static str = "postrenderer.helm.sh/postrender-filename";
 
     /// Reads the origin from a document's leading comments and its annotations.
-    pub fn from_document(document: &Document<'_>, node: &Node) -> Self {
+    pub(crate) fn from_document(document: &Document<'_>, node: &Node) -> Self {
         let is_header = |line: &&str| line.is_empty() || line.starts_with('#') || line.starts_with("---");
         // Split at every line break that Kubernetes recognizes. Otherwise, text after such a break would be copied as
         // part of the comment, and would become YAML keys in the output.
@@ -47,12 +47,12 @@ impl Origin {
     }
 
     /// Returns the path of the template, from either Helm 3 or Helm 4.
-    pub fn template(&self) -> Option<&str> {
+    pub(crate) fn template(&self) -> Option<&str> {
         self.filename.as_deref().or(self.source.as_deref())
     }
 
     /// Returns the path of the chart. For a subchart, it is `PARENT/charts/CHART`.
-    pub fn chart(&self) -> Option<&str> {
+    pub(crate) fn chart(&self) -> Option<&str> {
         self.template().map(|path| path.split_once("/templates/").map_or(path, |(chart, _)| chart))
     }
 }

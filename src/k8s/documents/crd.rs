@@ -13,7 +13,7 @@ const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 /// values cannot cause a false match.
 ///
 /// Only the conventional block layout is recognized. In that layout, every field of the first two levels starts a line.
-pub fn is_crd(document: &str) -> bool {
+pub(crate) fn is_crd(document: &str) -> bool {
     let Some(kind_offset) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
     let starts_line = document.get(..kind_offset).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
     if !starts_line || has_unusual_line_break(document.as_bytes()) {

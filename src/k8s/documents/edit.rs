@@ -9,10 +9,10 @@ use crate::yaml::{self, Duplicates, Node, write};
 
 /// A document with the text edits that apply a set of changes to it.
 #[derive(Clone, Debug)]
-pub struct EditedDocument<'a> {
+pub(crate) struct EditedDocument<'a> {
     /// Why the document was reserialized, or `None` if it was edited in place. Reserializing drops all comments except
     /// the leading ones.
-    pub anew: Option<edit::CannotEdit>,
+    pub(crate) anew: Option<edit::CannotEdit>,
     /// Sorted, non-overlapping edits, with offsets relative to the document's content.
     edits: Vec<Edit>,
     document: Document<'a>,
@@ -20,12 +20,12 @@ pub struct EditedDocument<'a> {
 
 impl EditedDocument<'_> {
     /// Returns the edited content, without the preceding separator line.
-    pub fn content(&self) -> String {
+    pub(crate) fn content(&self) -> String {
         edit::apply(self.document.content(), &self.edits)
     }
 
     /// Returns the sorted, non-overlapping edits, with offsets relative to the full input.
-    pub fn into_edits(self) -> Vec<Edit> {
+    pub(crate) fn into_edits(self) -> Vec<Edit> {
         let start = self.document.location().span.range().start;
         self.edits.into_iter().map(|(range, new)| (range.start + start..range.end + start, new)).collect()
     }
@@ -33,7 +33,7 @@ impl EditedDocument<'_> {
 
 /// Why a document cannot be changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CannotWrite {
+pub(crate) enum CannotWrite {
     /// The new text would not parse to the expected value. This is a bug in `rmq`.
     NotReadBack,
     /// The input has a tab in place of spaces, so Kubernetes may reject it. Reserializing would hide that error.
@@ -54,7 +54,7 @@ impl fmt::Display for CannotWrite {
 /// # Errors
 ///
 /// Fails if a change has an invalid path, or if the document can be neither edited nor safely reserialized.
-pub fn rewrite<'a>(
+pub(crate) fn rewrite<'a>(
     document: &Document<'a>,
     before: &Node,
     changes: &[Change],

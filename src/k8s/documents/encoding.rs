@@ -58,7 +58,7 @@ impl Encoding {
     }
 
     /// Returns the byte order mark, which is empty if the input had none.
-    pub fn bom(self) -> &'static [u8] {
+    pub(crate) fn bom(self) -> &'static [u8] {
         if !self.has_bom {
             return b"";
         }
@@ -166,7 +166,7 @@ fn find_embedded_utf16(text: &str) -> Option<usize> {
 
 /// Converts input in any supported encoding to bytes that can be searched for ASCII strings. Each non-ASCII UTF-16 code
 /// unit becomes `0xff`, which matches no ASCII character.
-pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     let encoding = Encoding::detect(bytes);
     let (units, _) = bytes.get(encoding.bom().len()..).unwrap_or_default().as_chunks();
     let ascii = |high: u8, low: u8| if high == 0 && low.is_ascii() { low } else { 0xff };
@@ -186,7 +186,7 @@ fn without_nul(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
 }
 
 /// Returns true if the character is the placeholder for an undecodable byte.
-pub fn is_byte_placeholder(character: char) -> bool {
+pub(crate) fn is_byte_placeholder(character: char) -> bool {
     placeholder_to_byte(character).is_some()
 }
 

@@ -17,19 +17,22 @@ mod resource_list;
 mod stream;
 mod terminal;
 
-pub use chart::{Origin, disabled_template_comment};
-pub use crd::is_crd;
-pub use edit::{CannotWrite, EditedDocument, rewrite};
-pub use encoding::{Encoding, decode, decode_any, is_byte_placeholder, searchable, utf8};
+pub(crate) use chart::Origin;
+pub use chart::disabled_template_comment;
+pub(crate) use crd::is_crd;
+pub(crate) use edit::{CannotWrite, EditedDocument, rewrite};
+pub use encoding::{Encoding, decode, decode_any, utf8};
+pub(crate) use encoding::{is_byte_placeholder, searchable};
 pub use object::{Identity, Object, objects};
 pub(crate) use pasted::CleanedText;
 pub use pasted::add_pasted;
 #[cfg(feature = "cli")]
 pub(crate) use pasted::terminal_output_errors;
-pub use prefilter::{can_pass_through, is_unrelated, may_contain_config_file};
-pub use resource_list::{
+pub(crate) use prefilter::{can_pass_through, is_unrelated, may_contain_config_file};
+pub(crate) use resource_list::{
     File, ResourceList, file, is_internal_annotation, is_local_config, resource_list, resource_list_of, with_results,
 };
 pub(crate) use stream::is_manifest;
-pub use stream::{Document, is_empty, is_without_objects, split};
+pub use stream::{Document, split};
+pub(crate) use stream::{is_empty, is_without_objects};
 pub(crate) use terminal::is_tool_error;

@@ -12,12 +12,12 @@ use crate::yaml::{FieldPath, Node};
 #[serde(rename_all = "camelCase")]
 pub struct Identity {
     /// The object's `apiVersion`.
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// The object's `kind`.
-    pub kind: String,
+    pub(crate) kind: String,
     /// The namespace, if the object specifies one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
     /// The name. It is empty if the API server generates it.
     pub name: String,
 }
@@ -26,11 +26,11 @@ pub struct Identity {
 #[derive(Clone, Debug)]
 pub struct Object<'a> {
     /// The object's identity.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The object's path in its document: the root, or a list item.
     pub path: FieldPath,
     /// The parsed object.
-    pub node: &'a Node,
+    pub(crate) node: &'a Node,
 }
 
 /// Returns the objects of a document, in order.
@@ -57,7 +57,7 @@ pub fn objects(document: &Node) -> Vec<Object<'_>> {
 
 impl Identity {
     /// Reads the identity of an object.
-    pub fn from_object(object: &Node) -> Self {
+    pub(crate) fn from_object(object: &Node) -> Self {
         let metadata = object.get("metadata");
         let text = |node: Option<&Node>| node.and_then(Node::as_str).map(str::to_owned);
         Self {
@@ -69,19 +69,19 @@ impl Identity {
     }
 
     /// Returns the identity as one string, for use as part of a longer key.
-    pub fn key(&self) -> String {
+    pub(crate) fn key(&self) -> String {
         // No real namespace contains a line break, so `None` stays distinct from an empty namespace.
         let namespace = self.namespace.as_deref().unwrap_or("\n");
         [&self.api_version, &self.kind, namespace, &self.name].join("\n")
     }
 
     /// Returns true if the object has this API group and kind, in any version.
-    pub fn is_kind(&self, group: &str, kind: &str) -> bool {
+    pub(crate) fn is_kind(&self, group: &str, kind: &str) -> bool {
         self.kind == kind && self.group() == group
     }
 
     /// Returns the API group; empty for the core group.
-    pub fn group(&self) -> &str {
+    pub(crate) fn group(&self) -> &str {
         self.api_version.split_once('/').map_or("", |(group, _)| group)
     }
 }

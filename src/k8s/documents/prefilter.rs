@@ -23,7 +23,7 @@ const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller",
 
 /// Returns true if no document in the input can relate to RocketMQ. Escapes and quoting cannot hide a keyword from this
 /// scan.
-pub fn is_unrelated(stream: &[u8]) -> bool {
+pub(crate) fn is_unrelated(stream: &[u8]) -> bool {
     let name_server_keyword = memmem::Finder::new("namesrv");
     let has_function_api_group = LazyCell::new(|| memmem::find(stream, resource_list::API_GROUP.as_bytes()).is_some());
     let text = Haystack(stream);
@@ -72,7 +72,7 @@ const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
 ];
 
 /// Returns true if the input may contain a RocketMQ config file under any name.
-pub fn may_contain_config_file(stream: &[u8]) -> bool {
+pub(crate) fn may_contain_config_file(stream: &[u8]) -> bool {
     let finders = CONFIG_KEY_FRAGMENTS.map(memmem::Finder::new);
     overlapping_chunks(stream.len()).any(|chunk| {
         let bytes = stream.get(chunk).unwrap_or_default();
@@ -89,7 +89,7 @@ fn overlapping_chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
 /// Returns true if nothing in an unparsable document looks like RocketMQ, so it may be passed through unchanged.
 ///
 /// Comments are ignored, because Helm's `# Source:` comment contains the chart name.
-pub fn can_pass_through(document: &str) -> bool {
+pub(crate) fn can_pass_through(document: &str) -> bool {
     let lines = document.split_inclusive(yaml::is_break).map(|line| if line.starts_with('#') { "#\n" } else { line });
     is_unrelated(lines.collect::<String>().as_bytes())
 }

@@ -30,31 +30,31 @@ const INTERNAL_ANNOTATION_PREFIXES: [&str; 4] =
 
 /// An input that consists of one `ResourceList`.
 #[derive(Clone, Debug)]
-pub struct ResourceList<'a> {
+pub(crate) struct ResourceList<'a> {
     /// The document that contains the list.
-    pub document: Document<'a>,
+    pub(crate) document: Document<'a>,
     /// The parsed list.
-    pub node: Node,
+    pub(crate) node: Node,
 }
 
 /// The source file of a `ResourceList` item, and the item's position in that file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct File {
+pub(crate) struct File {
     /// The path, as kustomize or kpt reports it.
-    pub path: String,
+    pub(crate) path: String,
     /// The index of the document in the file.
-    pub index: u64,
+    pub(crate) index: u64,
 }
 
 /// Returns the `ResourceList` if it is the only non-empty document of the input.
-pub fn resource_list(source: SourceId, stream: &str) -> Option<ResourceList<'_>> {
+pub(crate) fn resource_list(source: SourceId, stream: &str) -> Option<ResourceList<'_>> {
     // Skip the parsing if the kind does not occur in the text at all.
     memmem::find(stream.as_bytes(), KIND.as_bytes())?;
     resource_list_of(&split(source, stream).ok()?)
 }
 
 /// Returns the `ResourceList` if it is the only non-empty document.
-pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'a>> {
+pub(crate) fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'a>> {
     let finder = memmem::Finder::new(KIND);
     if !documents.iter().any(|document| finder.find(document.content().as_bytes()).is_some()) {
         return None;
@@ -75,7 +75,7 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
 
 /// Returns the input with the `results` field of its `ResourceList` set. Returns `None` if the input is not a
 /// `ResourceList` or cannot be edited.
-pub fn with_results(stream: &str, results: Node) -> Option<String> {
+pub(crate) fn with_results(stream: &str, results: Node) -> Option<String> {
     let documents = split(Sources::new().add("", ""), stream).ok()?;
     let list = resource_list_of(&documents)?;
     let change = Change::Set(FieldPath::root().key("results"), results);
@@ -89,23 +89,23 @@ pub fn with_results(stream: &str, results: Node) -> Option<String> {
 
 impl ResourceList<'_> {
     /// Returns the Kubernetes objects in the list's `items` field.
-    pub fn items(&self) -> &[Node] {
+    pub(crate) fn items(&self) -> &[Node] {
         self.node.items("items")
     }
 
     /// Returns the `functionConfig`, unless it is missing or null.
-    pub fn function_config(&self) -> Option<&Node> {
+    pub(crate) fn function_config(&self) -> Option<&Node> {
         self.node.get("functionConfig").filter(|config| config.value != Value::Null)
     }
 
     /// Returns the path of the item at `index`.
-    pub fn item_path(index: usize) -> FieldPath {
+    pub(crate) fn item_path(index: usize) -> FieldPath {
         FieldPath::root().key("items").index(index)
     }
 }
 
 /// Returns true if the item is local config, which stays in the list but is never applied.
-pub fn is_local_config(item: &Node) -> bool {
+pub(crate) fn is_local_config(item: &Node) -> bool {
     let is_marked = |(name, required_value): &(&str, Option<&str>)| match (annotation(item, name), *required_value) {
         (None, _) => false,
         (Some(_), None) => true,
@@ -115,7 +115,7 @@ pub fn is_local_config(item: &Node) -> bool {
 }
 
 /// Returns the source file of an item, if its annotations specify one.
-pub fn file(item: &Node) -> Option<File> {
+pub(crate) fn file(item: &Node) -> Option<File> {
     let first_annotation = |names: [&str; 2]| names.into_iter().find_map(|name| annotation(item, name));
     let path = first_annotation(PATH_ANNOTATIONS)?.to_owned();
     let index = first_annotation(INDEX_ANNOTATIONS).and_then(|index| index.parse().ok()).unwrap_or(0);
@@ -123,7 +123,7 @@ pub fn file(item: &Node) -> Option<File> {
 }
 
 /// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
-pub fn is_internal_annotation(annotation: &str) -> bool {
+pub(crate) fn is_internal_annotation(annotation: &str) -> bool {
     annotation.split_once('/').is_some_and(|(domain, _)| INTERNAL_ANNOTATION_PREFIXES.contains(&domain))
 }
 

@@ -10,9 +10,9 @@ use crate::yaml::{self, Chunk, Duplicates, Node, Value};
 #[derive(Clone, Copy, Debug)]
 pub struct Document<'a> {
     /// The source that contains the document.
-    pub source: SourceId,
+    pub(crate) source: SourceId,
     /// The zero-based index of the document in its source.
-    pub index: usize,
+    pub(crate) index: usize,
     stream: &'a str,
     chunk: Chunk,
 }
@@ -29,7 +29,7 @@ pub fn split(source: SourceId, stream: &str) -> Result<Vec<Document<'_>>, Diagno
 }
 
 /// Returns true if the input contains only blank lines, comments and separators.
-pub fn is_empty(stream: &[u8]) -> bool {
+pub(crate) fn is_empty(stream: &[u8]) -> bool {
     let is_blank = |text: &[u8]| matches!(text.trim_ascii_start(), [] | [b'#', ..]);
     let has_no_content = |line: &[u8]| {
         let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
@@ -40,7 +40,7 @@ pub fn is_empty(stream: &[u8]) -> bool {
 }
 
 /// Returns true if the input contains no Kubernetes object. For example, the input may be a piped error message.
-pub fn is_without_objects(stream: &[u8]) -> bool {
+pub(crate) fn is_without_objects(stream: &[u8]) -> bool {
     // Fast path: nearly every input has a `kind` key near its start.
     let is_json = stream.trim_ascii_start().starts_with(b"{");
     let kind_key = if is_json { b"\"kind\"" } else { b"\nkind:" };
@@ -92,7 +92,7 @@ impl<'a> Document<'a> {
     /// # Diagnostics
     ///
     /// Reports the same diagnostics as [`Document::read`], but accepts any number of values.
-    pub fn skim(&self) -> Result<Node, Diagnostics> {
+    pub(crate) fn skim(&self) -> Result<Node, Diagnostics> {
         yaml::skim(self.source, self.stream, self.chunk.content)
     }
 
@@ -102,12 +102,12 @@ impl<'a> Document<'a> {
     }
 
     /// Returns the document's text, including the preceding separator line.
-    pub fn full_text(&self) -> &'a str {
+    pub(crate) fn full_text(&self) -> &'a str {
         self.slice(self.chunk.whole)
     }
 
     /// Returns the `---` line before the document's content, or an empty string if there is none.
-    pub fn separator(&self) -> &'a str {
+    pub(crate) fn separator(&self) -> &'a str {
         self.slice(Span { start: self.chunk.whole.start, end: self.chunk.content.start })
     }
 
@@ -117,17 +117,17 @@ impl<'a> Document<'a> {
     }
 
     /// Returns the span of the document, including the separator line.
-    pub fn span(&self) -> Span {
+    pub(crate) fn span(&self) -> Span {
         self.chunk.whole
     }
 
     /// Returns the location of the text that is parsed as YAML.
-    pub fn location(&self) -> Location {
+    pub(crate) fn location(&self) -> Location {
         Location { source: self.source, span: self.chunk.content }
     }
 
     /// Returns true if a separator line precedes the document.
-    pub fn is_separated(&self) -> bool {
+    pub(crate) fn is_separated(&self) -> bool {
         self.chunk.separated
     }
 

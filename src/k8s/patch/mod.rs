@@ -19,11 +19,11 @@ use crate::yaml::Node;
 #[derive(Clone, Debug)]
 pub struct Patch {
     /// The path of the patch in the values, such as `patches[0]`.
-    pub path: String,
+    pub(crate) path: String,
     /// The source location of the patch.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
     /// The selector for the objects to patch.
-    pub target: Target,
+    pub(crate) target: Target,
     strategic: Option<Node>,
     merge: Option<Node>,
     json: Vec<json::Operation>,
@@ -31,13 +31,13 @@ pub struct Patch {
 
 /// Selects the objects for a patch. An object must match every field that is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Target {
+pub(crate) struct Target {
     /// The `kind` that an object must have.
-    pub kind: Option<String>,
+    pub(crate) kind: Option<String>,
     /// The `metadata.name` that an object must have.
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// The component that an object must belong to, named as in `--only`.
-    pub component: Option<String>,
+    pub(crate) component: Option<String>,
 }
 
 /// Reads the list of patches, which has already been validated against the values schema.

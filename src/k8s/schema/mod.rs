@@ -44,7 +44,7 @@ pub fn check(object: &Node) -> Diagnostics {
 /// # Diagnostics
 ///
 /// Reports the same diagnostics as [`check`].
-pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
+pub(crate) fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
     walk::check(node, fragment.as_str(), path, format!("`{path}`"))
 }
 

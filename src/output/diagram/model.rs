@@ -18,7 +18,7 @@ use super::zones::zone_name;
 #[derive(Clone, Debug, Default)]
 pub struct Diagram {
     /// The cluster name, which is the prefix of its Pod names. It may be empty for third-party manifests.
-    pub name: String,
+    pub(crate) name: String,
     pub(super) namespace: Option<String>,
     pub(super) version: Option<String>,
     pub(super) replication: Option<Replication>,

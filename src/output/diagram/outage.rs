@@ -4,7 +4,7 @@ use super::labels;
 use super::model::{Client, Diagram, Pod, RoleChange};
 use crate::analysis::lint::code_sets;
 use crate::analysis::survival::{Assessment, CutOff, Outcome, Reason, Sending};
-use crate::cluster::model::{Model, WorkloadFinding};
+use crate::cluster::model::WorkloadFinding;
 use crate::cluster::reach::Verdict;
 use crate::diagnostic::{Code, Severity};
 use crate::i18n::Language;
@@ -71,22 +71,10 @@ impl Diagram {
 
     /// Marks nodes and Pods as failed, and shows the outcome if it is known.
     #[must_use]
-    pub fn with_outcome(self, failed: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
-        self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.median_pause(model)))
-    }
-
-    /// Marks nodes and Pods as failed, like [`Self::with_outcome`].
-    /// The [`Assessment`] also records whether the failover pause was measured.
-    #[must_use]
-    pub fn with_assessment(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
-        self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::median_pause))
-    }
-
-    /// Marks the nodes and Pods in `failed`, and applies `outcome` to the clients and the broker roles.
-    /// `median_pause` is the measured median failover pause in seconds.
-    fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, median_pause: Option<u32>) -> Self {
+    pub fn with_assessment(mut self, failed: &[String], assessment: Option<&Assessment>) -> Self {
         failed.clone_into(&mut self.failed);
-        let Some(outcome) = outcome else { return self };
+        let Some(assessment) = assessment else { return self };
+        let (outcome, median_pause) = (assessment.outcome(), assessment.median_pause());
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
             let simulated = client_outage(client, outcome, median_pause);
             // Keep an existing outage if it is worse than the effect of the simulated failure.

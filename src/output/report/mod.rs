@@ -18,24 +18,15 @@ use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report};
 use crate::k8s::documents::{Identity, Origin};
 use crate::pipeline::{ChangedObject, Expansion, PostRendered};
-use crate::post_render::{Effect, LineCounts, PlannedChange, Skipped};
+use crate::post_render::{Effect, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Edit};
 
-pub use super::translator::{Translate, Translator};
+pub use super::translator::Translator;
 pub use outline::{Section, outline};
 
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::output_report::*;
-
-/// Returns the report as text. The report of a failed run has only the diagnostics.
-pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Translate) -> String {
-    text_in(sources, output, Translator::from_text(translate))
-}
-
 /// Returns the report as text: skipped restarts, diagnostics, discovered components, lint findings and changes.
-/// Unlike [`text`], this also translates messages that have arguments.
-pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
+/// The report of a failed run has only the diagnostics.
+pub fn text(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
     let mut out = ReportWriter { text: String::new(), translator };
     if let Some(rendered) = &output.value {
         out.push_skipped_restarts(rendered);
@@ -50,7 +41,7 @@ pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Tra
                 out.push("no changes were made", &[]);
             }
             rendered.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
-            rendered.objects.iter().for_each(|object| out.push_object(object, &rendered.line_counts));
+            rendered.objects.iter().for_each(|object| out.push_object(object));
         }
     }
     out.text
@@ -124,12 +115,12 @@ impl ReportWriter {
     }
 
     /// Appends one line for each changed field of an object, each object added for it, and each reason to skip a pass.
-    fn push_object(&mut self, object: &ChangedObject, line_counts: &LineCounts) {
+    fn push_object(&mut self, object: &ChangedObject) {
         let (label, translator) = (object_label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
             let path = one_line(&change.path);
-            let before = translator.format_change_value(change.before.as_deref(), line_counts);
-            let after = translator.format_change_value(change.after.as_deref(), line_counts);
+            let before = translator.format_change_value(change.before.as_ref());
+            let after = translator.format_change_value(change.after.as_ref());
             let reason = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
             let effect = translator.translate_text(describe_effect(change.effect));
             let args = [&label, &path, &before, &after, &reason.unwrap_or_default(), change.pass, &effect];
@@ -186,11 +177,6 @@ pub(super) fn describe_effect(effect: Effect) -> &'static str {
 /// Returns a sentence suffix that explains why a document lost its comments.
 pub(super) fn rewrite_note(reason: CannotEdit) -> String {
     format!("; the document is reformatted and its comments are lost: {reason}")
-}
-
-/// Formats the old or new value of a change as one line. An absent value is printed as `nothing`.
-pub(super) fn display_value(value: Option<&str>) -> String {
-    value.map_or_else(|| "nothing".to_owned(), one_line)
 }
 
 /// Returns the report as one JSON object.

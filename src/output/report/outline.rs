@@ -10,7 +10,7 @@ use crate::diagnostic::source::Sources;
 use crate::k8s::documents::Identity;
 use crate::output::one_line;
 use crate::pipeline::{ChangedObject, PostRendered};
-use crate::post_render::{Effect, LineCounts};
+use crate::post_render::Effect;
 
 /// All report entries for one object.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -95,7 +95,7 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
     let loss_reasons = output.loss_reasons();
     for object in &output.objects {
         sections.update(&object.identity, object.origin.template(), |section| {
-            section.record_changes(object, &output.line_counts, &loss_reasons, translator);
+            section.record_changes(object, &loss_reasons, translator);
         });
     }
     let (mut at_risk, rest): (Vec<Section>, Vec<Section>) =
@@ -127,17 +127,11 @@ impl Sections {
 }
 
 impl Section {
-    fn record_changes(
-        &mut self,
-        object: &ChangedObject,
-        line_counts: &LineCounts,
-        loss_reasons: &BTreeSet<&str>,
-        translator: Translator,
-    ) {
+    fn record_changes(&mut self, object: &ChangedObject, loss_reasons: &BTreeSet<&str>, translator: Translator) {
         self.changes.extend(object.changes.iter().map(|change| Change {
             path: one_line(&change.path),
-            before: change.before.as_deref().map(|value| translator.format_change_value(Some(value), line_counts)),
-            after: change.after.as_deref().map(|value| translator.format_change_value(Some(value), line_counts)),
+            before: change.before.as_ref().map(|value| translator.format_change_value(Some(value))),
+            after: change.after.as_ref().map(|value| translator.format_change_value(Some(value))),
             why: change.why.as_ref().map(|why| translator.message(why)),
             pass: change.pass,
             effect: change.effect,

@@ -10,8 +10,9 @@ type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);
 fn outcome_of(manifests: &str, failure: &Failure) -> Result<OutcomeSummary, String> {
     let mut sources = Sources::default();
     let file = sources.add("all.yaml", manifests);
-    let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
-    let Some(outcome) = report.value.and_then(|all| all.into_iter().next()) else {
+    let report =
+        assessments(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
+    let Some(outcome) = report.value.map(|all| all[0].outcome().clone()) else {
         let error = report.diagnostics.iter().next().unwrap();
         return Err(format!("{}: {}", error.message, error.notes.join(", ")));
     };

@@ -4,25 +4,25 @@ use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::k8s::documents::{self, CannotWrite, Document, EditedDocument, Identity, Object, Origin};
-use crate::post_render::{self, AddedObject, Context, LineCounts, ObjectPlan, Pass, PlannedChange, Skipped};
+use crate::post_render::{self, AddedObject, Context, ObjectPlan, Pass, PlannedChange, Skipped};
 use crate::yaml::edit::{CannotEdit, Change};
 use crate::yaml::{FieldPath, Node, write};
 
 /// An object that a pass changed or explicitly skipped.
 #[derive(Clone, Debug)]
-pub struct ChangedObject {
+pub(crate) struct ChangedObject {
     /// The object.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The Helm template that the object's document came from.
-    pub origin: Origin,
+    pub(crate) origin: Origin,
     /// The changes.
-    pub changes: Vec<PlannedChange>,
+    pub(crate) changes: Vec<PlannedChange>,
     /// The objects that the passes added after this object.
-    pub added: Vec<AddedObject>,
+    pub(crate) added: Vec<AddedObject>,
     /// The changes that the passes skipped, each with the reason.
-    pub left: Vec<Skipped>,
+    pub(crate) left: Vec<Skipped>,
     /// The reason why the object's document was reserialized. `None` if it was edited in place or not at all.
-    pub anew: Option<CannotEdit>,
+    pub(crate) anew: Option<CannotEdit>,
 }
 
 impl ChangedObject {
@@ -52,7 +52,6 @@ pub(super) struct DocumentResult<'a> {
     pub(super) added: String,
     /// The entries for the report.
     pub(super) objects: Vec<ChangedObject>,
-    pub(super) line_counts: LineCounts,
 }
 
 /// Plans and writes the changes of a document.
@@ -72,10 +71,8 @@ pub(super) fn apply_passes<'a>(
     let mut changes: Vec<Change> = Vec::new();
     let mut added = String::new();
     let mut list_lengths = BTreeMap::new();
-    let mut line_counts = LineCounts::new();
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
-        line_counts.extend(plan.line_counts.clone());
         let is_whole_document = object.path.steps().is_empty();
         if is_whole_document {
             added.extend(plan.new_objects().iter().map(|new| serialize_added_object(document, &origin, new)));
@@ -89,7 +86,7 @@ pub(super) fn apply_passes<'a>(
         ChangedObject::from_plan(object.identity.clone(), origin.clone(), plan, reserialize_reason)
     };
     let changed_objects = objects.iter().zip(plans).filter_map(report).collect();
-    Ok(DocumentResult { edited, added, objects: changed_objects, line_counts })
+    Ok(DocumentResult { edited, added, objects: changed_objects })
 }
 
 /// Writes the changes to a document. Returns `None` if there are none.

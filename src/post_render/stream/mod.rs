@@ -11,7 +11,7 @@ mod resource_list;
 mod restarts;
 mod walk;
 
-pub use change::ChangedObject;
+pub(crate) use change::ChangedObject;
 use findings::empty_input_error;
 use outcome::OutputSegment;
 pub use outcome::{Expansion, PostRendered};
@@ -30,8 +30,7 @@ use crate::values::{Input, resource};
 /// # Diagnostics
 ///
 /// Reports `EMPTY_STREAM` for empty input, unless the configuration allows it.
-#[doc(hidden)]
-pub fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<PostRendered>> {
+pub(crate) fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(input);
     if !config.allow_empty && documents::is_without_objects(&text) {
         // Input with other text takes the slow path, whose error points at that text.

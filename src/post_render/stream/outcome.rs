@@ -9,7 +9,6 @@ use crate::cluster::model::Model;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
 use crate::k8s::documents::{Identity, Origin};
-use crate::post_render::LineCounts;
 use crate::yaml::edit::{CannotEdit, Edit};
 
 /// The post-rendered output, with a record of the changes.
@@ -22,10 +21,9 @@ pub struct PostRendered {
     /// The clusters that were expanded.
     pub expanded: Vec<Expansion>,
     /// The objects that a pass changed or explicitly skipped.
-    pub objects: Vec<ChangedObject>,
+    pub(crate) objects: Vec<ChangedObject>,
     /// The edits, as byte ranges of the input. Expanded documents are not included.
     pub edits: Vec<Edit>,
-    pub(crate) line_counts: LineCounts,
 }
 
 impl PostRendered {
@@ -45,7 +43,7 @@ impl PostRendered {
     /// Lints the input of post-rendering. The findings do not block the output.
     ///
     /// Only the rules that work on the cluster model run here. [`lint`](crate::pipeline::lint()) has more rules.
-    pub fn lint(&self, sources: &Sources) -> Diagnostics {
+    pub(crate) fn lint(&self, sources: &Sources) -> Diagnostics {
         let mut findings = lint::check_model(&Model::from_manifests(&self.found, sources));
         findings.sort();
         findings
@@ -65,11 +63,11 @@ pub(super) enum OutputSegment {
 #[derive(Clone, Debug)]
 pub struct Expansion {
     /// The identity of the `RocketMQCluster` document.
-    pub identity: Identity,
+    pub(crate) identity: Identity,
     /// The source of the document.
-    pub origin: Origin,
+    pub(crate) origin: Origin,
     /// The objects, as `KIND/NAME`.
-    pub objects: Vec<String>,
+    pub(crate) objects: Vec<String>,
     /// The reason why the enclosing `ResourceList` was reserialized. `None` if it was not reserialized.
-    pub anew: Option<CannotEdit>,
+    pub(crate) anew: Option<CannotEdit>,
 }

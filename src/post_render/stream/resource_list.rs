@@ -268,7 +268,6 @@ impl PostRenderer<'_> {
         plan: ObjectPlan,
         reserialize_reason: Option<yaml::edit::CannotEdit>,
     ) {
-        self.result.line_counts.extend(plan.line_counts.clone());
         self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, reserialize_reason));
     }
 }

@@ -345,7 +345,6 @@ impl PostRenderer<'_> {
         match change::apply_passes(&self.passes, &self.context(), document, node) {
             Ok(mut outcome) => {
                 self.result.objects.append(&mut outcome.objects);
-                self.result.line_counts.extend(std::mem::take(&mut outcome.line_counts));
                 Some(outcome)
             }
             Err(error) => {

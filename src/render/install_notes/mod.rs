@@ -13,7 +13,8 @@ use crate::cluster::Cluster;
 use crate::i18n::{Language, Localized};
 use crate::macros::string_enum;
 
-pub use terminal::{ApplyCommands, next_steps};
+pub use terminal::ApplyCommands;
+pub(crate) use terminal::next_steps;
 #[cfg(feature = "cli")]
 pub(crate) use tools::helm_upgrade_command;
 
@@ -21,11 +22,11 @@ pub(crate) use tools::helm_upgrade_command;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InstallMethod {
     /// The identifier of the tool, such as `helm3`.
-    pub word: &'static str,
+    pub(crate) word: &'static str,
     /// The display name of the tool, such as `Argo CD`.
-    pub title: &'static str,
+    pub(crate) title: &'static str,
     /// The steps, in order. They assume that the values are in `values.yaml`.
-    pub steps: Vec<Step>,
+    pub(crate) steps: Vec<Step>,
 }
 
 string_enum! {
@@ -46,27 +47,27 @@ const EVERY_NODE: Localized = Localized("every node", "每个节点");
 /// One installation step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Step {
+pub(crate) struct Step {
     /// The phase of the step.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The description, without a final period.
-    pub about: String,
+    pub(crate) about: String,
     /// The description in Chinese.
-    pub about_zh: String,
+    pub(crate) about_zh: String,
     /// The commands or the file content. May be empty.
-    pub text: String,
+    pub(crate) text: String,
     /// The commands of `text`, grouped by node and ready to run. Empty unless the commands run on nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub machines: Vec<NodeCommands>,
+    pub(crate) machines: Vec<NodeCommands>,
 }
 
 /// The commands to run on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct NodeCommands {
+pub(crate) struct NodeCommands {
     /// The name of the node; `None` means every node.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// The commands.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 /// Returns the instructions for every tool, the simplest first.

@@ -11,9 +11,9 @@ use crate::values::Mode;
 #[derive(Clone, Debug)]
 pub struct ApplyCommands {
     /// The command that prints the manifests.
-    pub render: String,
+    pub(crate) render: String,
     /// The command that applies the manifests.
-    pub apply: String,
+    pub(crate) apply: String,
 }
 
 impl ApplyCommands {
@@ -25,7 +25,7 @@ impl ApplyCommands {
 }
 
 /// Returns the numbered steps with their commands, and the addresses for clients.
-pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Language) -> String {
+pub(crate) fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Language) -> String {
     let access = Access::from(cluster);
     // Before Kubernetes 1.37, a rolling update stops a broker even if another broker is already down.
     let apply = Localized(

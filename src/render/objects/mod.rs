@@ -51,9 +51,9 @@ pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
 #[cfg(feature = "cli")]
 pub(crate) use build_context::BuildContext;
 use metadata::{Metadata, pod_labels, string_map_subtree};
-pub use pod::UID;
+pub(crate) use pod::UID;
 use pod::{ContainerSettings, PodSettings};
-pub use smoke_test::deadline;
+pub(crate) use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
 pub(crate) use spring_boot::generated_heap_mib;
 pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;

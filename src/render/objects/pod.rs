@@ -18,7 +18,7 @@ use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
 /// The default UID and GID of every container. `broker.groupOverrides` can override it for a broker group.
-pub const UID: i64 = 3000;
+pub(crate) const UID: i64 = 3000;
 
 /// These make Istio and Linkerd inject their proxy as a native sidecar. An ordinary one keeps a Job from finishing.
 const NATIVE_SIDECAR_ANNOTATIONS: [&str; 2] =

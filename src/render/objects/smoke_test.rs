@@ -14,7 +14,7 @@ const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 const DEADLINE_MARGIN_SECONDS: u32 = 60;
 
 /// Returns the Job's `activeDeadlineSeconds`.
-pub fn deadline(cluster: &Cluster) -> u32 {
+pub(crate) fn deadline(cluster: &Cluster) -> u32 {
     cluster.smoke_test.timeout.saturating_add(DEADLINE_MARGIN_SECONDS)
 }
 

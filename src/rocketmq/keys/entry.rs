@@ -7,7 +7,7 @@ use super::super::Version;
 
 /// A RocketMQ class that reads keys from a config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ConfigClass {
+pub(crate) enum ConfigClass {
     /// The keys that `BrokerStartup` reads itself, and the defaults that it overrides.
     BrokerStartup,
     /// The defaults that `NamesrvStartup` overrides.
@@ -71,7 +71,7 @@ impl ConfigClass {
 
 /// The type of a config key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum KeyType {
+pub(crate) enum KeyType {
     /// `true` or `false`.
     Bool,
     /// A Java `int`.
@@ -88,23 +88,23 @@ pub enum KeyType {
 
 /// The values of an enum key, in the jar's order, followed by any numeric aliases that RocketMQ accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Choices(&'static str);
+pub(crate) struct Choices(&'static str);
 
 impl Choices {
     /// Returns every accepted value, in order.
-    pub fn iter(self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'static str> {
         self.0.split('|')
     }
 
     /// Returns the value names, without their numeric aliases.
-    pub fn names(self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn names(self) -> impl Iterator<Item = &'static str> {
         self.iter().filter(|choice| choice.parse::<u8>().is_err())
     }
 }
 
 /// The default value of a config key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DefaultValue {
+pub(crate) enum DefaultValue {
     /// A fixed default that does not depend on the host.
     Value(&'static str),
     /// Derived from the host: CPU count, home directory, addresses or environment.
@@ -119,12 +119,12 @@ pub struct Key {
     /// The case-sensitive name.
     pub name: &'static str,
     /// The Java type of the key's value.
-    pub kind: KeyType,
+    pub(crate) kind: KeyType,
     /// The value when no file sets it.
-    pub default: DefaultValue,
+    pub(crate) default: DefaultValue,
     /// The RocketMQ config class that reads the key. If several classes read it, this is the class that sets the
     /// default.
-    pub class: ConfigClass,
+    pub(crate) class: ConfigClass,
 }
 
 impl Key {
@@ -136,16 +136,16 @@ impl Key {
 
 /// An inclusive range of the RocketMQ versions whose config keys are known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct VersionRange {
+pub(crate) struct VersionRange {
     /// The first version, or `None` if the range starts at the oldest known version.
-    pub first: Option<Version>,
+    pub(crate) first: Option<Version>,
     /// The last version, or `None` if the range extends to the newest known version.
-    pub last: Option<Version>,
+    pub(crate) last: Option<Version>,
 }
 
 impl VersionRange {
     /// Returns true if the version is in the range.
-    pub fn contains(self, version: Version) -> bool {
+    pub(crate) fn contains(self, version: Version) -> bool {
         self.first.is_none_or(|first| first <= version) && self.last.is_none_or(|last| version <= last)
     }
 

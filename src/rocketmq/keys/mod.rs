@@ -31,10 +31,12 @@ pub fn about(key: &str) -> Option<[&'static str; 2]> {
 }
 
 pub(crate) use dependency::{Dependency, OWN_PACKAGE};
-pub use entry::{Choices, ConfigClass, DefaultValue, Key, KeyType, VersionRange};
+pub use entry::Key;
+pub(crate) use entry::{ConfigClass, DefaultValue, KeyType, VersionRange};
 pub(crate) use needs::{NEEDS, Need, Setting};
 pub(crate) use renames::find_rename;
-pub use table::{Absence, ConfigFile, Table, TableMatch, for_version, versions_with};
-pub use value::{ValueProblem, check_value};
+pub(crate) use table::{Absence, versions_with};
+pub use table::{ConfigFile, Table, TableMatch, for_version};
+pub(crate) use value::{ValueProblem, check_value};
 
 use crate::embedded::embed;

@@ -72,7 +72,7 @@ impl Table {
     }
 
     /// Returns the RocketMQ version that this table describes.
-    pub fn version(self) -> Version {
+    pub(crate) fn version(self) -> Version {
         self.version
     }
 
@@ -101,12 +101,12 @@ impl Table {
     }
 
     /// Returns the keys of `broker.conf`.
-    pub fn broker_keys(self) -> impl Iterator<Item = Key> {
+    pub(crate) fn broker_keys(self) -> impl Iterator<Item = Key> {
         self.keys(ConfigFile::Broker)
     }
 
     /// Returns why this version lacks a key. Returns `None` if this version has the key, or if the key is unknown.
-    pub fn absence(self, file: ConfigFile, name: &str) -> Option<Absence> {
+    pub(crate) fn absence(self, file: ConfigFile, name: &str) -> Option<Absence> {
         let ranges = versions_with(file, name);
         if ranges.iter().any(|range| range.contains(self.version)) {
             return None;
@@ -122,7 +122,7 @@ impl Table {
 
 /// Why a RocketMQ version does not support a config key: the key was added later or removed earlier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Absence {
+pub(crate) enum Absence {
     /// The key is absent until this later version, which added it.
     Until(Version),
     /// The key is absent since this version, which removed it.
@@ -192,7 +192,7 @@ pub fn for_version(version: Version) -> TableMatch {
 }
 
 /// Returns the version ranges in which the file has this key, oldest first. The list is empty for an unknown key.
-pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
+pub(crate) fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = table_versions().collect();
     let has_key = |version: &Version| Table { version: *version }.key(file, name).is_some();
     let to_range = |run: &[Version]| {

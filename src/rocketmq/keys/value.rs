@@ -6,7 +6,7 @@ use super::entry::{Choices, Key, KeyType};
 
 /// The reason why RocketMQ would misread a config value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ValueProblem {
+pub(crate) enum ValueProblem {
     /// Leading or trailing whitespace. RocketMQ keeps it, so numbers and enum values fail to parse.
     OuterBlanks,
     /// A line break or another control character.
@@ -57,7 +57,7 @@ impl fmt::Display for ValueProblem {
 /// # Errors
 ///
 /// Returns the first reason why RocketMQ would misread the value.
-pub fn check_value(key: &Key, text: &str) -> Result<(), ValueProblem> {
+pub(crate) fn check_value(key: &Key, text: &str) -> Result<(), ValueProblem> {
     if let Some(ch) = text.chars().find(|character| character.is_control()) {
         return Err(ValueProblem::ControlCharacter(ch));
     }

@@ -8,10 +8,10 @@ mod read;
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-pub use read::{Entry, read};
+pub(crate) use read::{Entry, read};
 
 /// Serializes entries in the given order, one `key=value` per line.
-pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+pub(crate) fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     let mut text = String::new();
     for (key, value) in entries {
         text.extend([&*escape_key(key), "=", &*escape_value(value), "\n"]);
@@ -20,12 +20,12 @@ pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> Strin
 }
 
 /// Escapes a value so that Java reads it back unchanged.
-pub fn escape_value(value: &str) -> Cow<'_, str> {
+pub(crate) fn escape_value(value: &str) -> Cow<'_, str> {
     escape(value, |index, character| character == '\\' || (index == 0 && character == ' '))
 }
 
 /// Escapes a key so that Java reads it back unchanged.
-pub fn escape_key(key: &str) -> Cow<'_, str> {
+pub(crate) fn escape_key(key: &str) -> Cow<'_, str> {
     escape(key, |_, character| matches!(character, '\\' | ' ' | '=' | ':' | '#' | '!'))
 }
 

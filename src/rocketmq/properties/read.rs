@@ -4,21 +4,21 @@ use std::ops::Range;
 
 /// A key-value pair.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// The unescaped key.
-    pub key: String,
+    pub(crate) key: String,
     /// The unescaped value, including trailing whitespace.
-    pub value: String,
+    pub(crate) value: String,
     /// The byte range of the entry's line and any continuation lines, including the final line ending.
-    pub lines: Range<usize>,
+    pub(crate) lines: Range<usize>,
     /// The byte range of the value as written in the file, before unescaping.
-    pub written: Range<usize>,
+    pub(crate) written: Range<usize>,
     /// The one-based number of the entry's first line.
-    pub line: usize,
+    pub(crate) line: usize,
 }
 
 /// Returns the entries of a file in order, including duplicate keys. In Java, the last duplicate wins.
-pub fn read(text: &str) -> Vec<Entry> {
+pub(crate) fn read(text: &str) -> Vec<Entry> {
     let mut entries = Vec::new();
     let (mut start, mut line) = (0, 1);
     while start < text.len() {

@@ -20,13 +20,13 @@ pub use queries::{fetch, fetch_claims};
 pub const GUEST_FD: u32 = 1 << 30;
 
 /// The time limit of one kubectl call without `--timeout`.
-pub const DEFAULT_TIMEOUT_SECONDS: u32 = 120;
+pub(crate) const DEFAULT_TIMEOUT_SECONDS: u32 = 120;
 
 /// The size limit of kubectl's output, which is also that of a file with manifests or a snapshot.
-pub const MAX_OUTPUT_BYTES: usize = 64 << 20;
+pub(crate) const MAX_OUTPUT_BYTES: usize = 64 << 20;
 
 /// The kinds of a cluster's own objects. They are named, because `all` also includes custom resources.
-pub const REQUIRED_KINDS: &str = "statefulsets,deployments,replicasets,daemonsets,jobs,cronjobs,pods,services,configmaps,\
+pub(crate) const REQUIRED_KINDS: &str = "statefulsets,deployments,replicasets,daemonsets,jobs,cronjobs,pods,services,configmaps,\
     persistentvolumeclaims,poddisruptionbudgets,horizontalpodautoscalers,networkpolicies.networking.k8s.io";
 
 /// What to read from the cluster.
@@ -72,7 +72,7 @@ pub struct Fetched {
     /// A snapshot, or multi-document YAML.
     pub text: String,
     /// The kinds that the user may not list.
-    pub denied_kinds: Vec<String>,
+    pub(crate) denied_kinds: Vec<String>,
 }
 
 /// Why a request failed.

@@ -20,13 +20,13 @@ pub struct Completion {
     /// The text that replaces the word at the cursor.
     pub insert: String,
     /// Whether the item completes a `key` or a `value`.
-    pub kind: &'static str,
+    pub(crate) kind: &'static str,
     /// The hint beside the label: the key's type, plus its default for a `broker.config` key. Empty for values.
-    pub detail: String,
+    pub(crate) detail: String,
     /// The description, in English.
-    pub doc: &'static str,
+    pub(crate) doc: &'static str,
     /// The description, in Chinese.
-    pub doc_zh: &'static str,
+    pub(crate) doc_zh: &'static str,
 }
 
 /// The completion items for a cursor position.

@@ -15,7 +15,7 @@ pub struct FieldInfo {
     /// The name of the field's type, such as `number` or `section`.
     pub r#type: &'static str,
     /// The description, in English.
-    pub doc: &'static str,
+    pub(crate) doc: &'static str,
     /// The description, in Chinese.
     pub doc_zh: &'static str,
     /// The default, if the field has one.
@@ -29,17 +29,17 @@ pub struct FieldInfo {
     pub max: Option<i64>,
     /// The allowed values of an enum field.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub words: &'static [&'static str],
+    pub(crate) words: &'static [&'static str],
     /// The regular expression that a string must match.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub pattern: Option<&'static str>,
+    pub(crate) pattern: Option<&'static str>,
     /// Whether the empty string is allowed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub empty_allowed: bool,
+    pub(crate) empty_allowed: bool,
     /// Whether the field is required.
-    pub required: bool,
+    pub(crate) required: bool,
     /// Whether the value is a secret and must be masked.
-    pub secret: bool,
+    pub(crate) secret: bool,
     /// The nested fields of a section, or of each item of a list or map.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<FieldInfo>,

@@ -21,13 +21,13 @@ pub struct Hover {
     /// The path of the field.
     pub path: String,
     /// The name of the key, shown as the heading of the tooltip.
-    pub title: String,
+    pub(crate) title: String,
     /// The description, in English.
-    pub doc: String,
+    pub(crate) doc: String,
     /// The description, in Chinese.
     pub doc_zh: String,
     /// The type of the key's value, such as "a boolean".
-    pub r#type: &'static str,
+    pub(crate) r#type: &'static str,
     /// The default, if the field has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default: Option<String>,

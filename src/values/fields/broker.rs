@@ -125,11 +125,11 @@ section! {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct BrokerJvm {
     /// The size of the heap.
-    pub heap: Quantity,
+    pub(crate) heap: Quantity,
     /// The size of the direct memory.
-    pub direct: Quantity,
+    pub(crate) direct: Quantity,
     /// Additional JVM options.
-    pub options: Vec<String>,
+    pub(crate) options: Vec<String>,
 }
 
 const DIRECT_MEMORY_FIELD: Field = Field::new(

@@ -110,9 +110,9 @@ section! {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Resources {
     /// The resource requests.
-    pub requests: BTreeMap<String, Quantity>,
+    pub(crate) requests: BTreeMap<String, Quantity>,
     /// The resource limits.
-    pub limits: BTreeMap<String, Quantity>,
+    pub(crate) limits: BTreeMap<String, Quantity>,
 }
 
 /// The default resources of Pods that run `mqadmin`. Without a CPU request, `mqadmin` times out on a busy node.
@@ -163,9 +163,9 @@ pub(crate) const fn limits_field(default: &'static [(&'static str, &'static str)
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Jvm {
     /// The size of the heap.
-    pub heap: Quantity,
+    pub(crate) heap: Quantity,
     /// Additional JVM options.
-    pub options: Vec<String>,
+    pub(crate) options: Vec<String>,
 }
 
 /// Returns the field `heap` with this default.

@@ -60,7 +60,7 @@ section! {
 
 impl Ingress {
     /// Returns the port on which ingress controllers serve this Ingress.
-    pub fn port(&self) -> u16 {
+    pub(crate) fn port(&self) -> u16 {
         if self.tls_secret.is_empty() { 80 } else { 443 }
     }
 }

@@ -1,4 +1,4 @@
-//! Values that the cluster model needs, but that its released structs have no field for.
+//! Values that the cluster model needs, but that its other structs have no field for.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -8,7 +8,7 @@ section! {
     /// A topic that an application needs.
     #[serde(try_from = "WrittenTopic", into = "WrittenTopic")]
     Topic {
-        /// True for `type: mixed`, which the released `MessageType` cannot express. The type is then `Normal`.
+        /// True for `type: mixed`, which `MessageType` cannot express. The type is then `Normal`.
         is_mixed: bool
     };
     "name" name: String = Kind::required_text(&format::TOPIC),

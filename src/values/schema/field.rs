@@ -22,11 +22,11 @@ pub struct Field {
     /// The type, constraints and default of the value.
     pub kind: Kind,
     /// The description, in English.
-    pub doc: &'static str,
+    pub(crate) doc: &'static str,
     /// The description, in Chinese.
-    pub doc_zh: &'static str,
+    pub(crate) doc_zh: &'static str,
     /// Whether the value is a secret and must be masked.
-    pub secret: bool,
+    pub(crate) secret: bool,
 }
 
 /// The fields of a mapping, as a concatenation of slices so that components can share fields.
@@ -110,14 +110,14 @@ pub enum Kind {
 
 impl Field {
     /// Creates a field that is not secret. Without the `docs` feature, both descriptions are left empty.
-    pub const fn new(name: &'static str, kind: Kind, doc: &'static str, doc_zh: &'static str) -> Self {
+    pub(crate) const fn new(name: &'static str, kind: Kind, doc: &'static str, doc_zh: &'static str) -> Self {
         let (doc, doc_zh) = if cfg!(feature = "docs") { (doc, doc_zh) } else { ("", "") };
         Self { name, kind, doc, doc_zh, secret: false }
     }
 
     /// Marks the field as secret, so that its value is masked.
     #[must_use]
-    pub const fn hidden(mut self) -> Self {
+    pub(crate) const fn hidden(mut self) -> Self {
         self.secret = true;
         self
     }
@@ -125,37 +125,37 @@ impl Field {
 
 impl Kind {
     /// Returns the field type for a port number, from 1 to 65535.
-    pub const fn port(default: i64) -> Self {
+    pub(crate) const fn port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 1, max: 65_535 }
     }
 
     /// Returns the field type for an optional port number. The value 0 lets `rmq` or Kubernetes choose the port.
-    pub const fn optional_port(default: i64) -> Self {
+    pub(crate) const fn optional_port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 0, max: 65_535 }
     }
 
     /// Returns an integer field type with a default and an inclusive range.
-    pub const fn count(default: i64, min: i64, max: i64) -> Self {
+    pub(crate) const fn count(default: i64, min: i64, max: i64) -> Self {
         Self::Number { default: Some(default), min, max }
     }
 
     /// Returns the field type for a string that is empty by default.
-    pub const fn optional_text(format: &'static Format) -> Self {
+    pub(crate) const fn optional_text(format: &'static Format) -> Self {
         Self::Text { default: Some(""), format }
     }
 
     /// Returns the field type for a string with a default.
-    pub const fn text(default: &'static str, format: &'static Format) -> Self {
+    pub(crate) const fn text(default: &'static str, format: &'static Format) -> Self {
         Self::Text { default: Some(default), format }
     }
 
     /// Returns the field type for a required string.
-    pub const fn required_text(format: &'static Format) -> Self {
+    pub(crate) const fn required_text(format: &'static Format) -> Self {
         Self::Text { default: None, format }
     }
 
     /// Returns true if the field is required.
-    pub fn is_required(&self) -> bool {
+    pub(crate) fn is_required(&self) -> bool {
         matches!(self, Self::Text { default: None, .. })
     }
 
@@ -168,7 +168,7 @@ impl Kind {
     }
 
     /// Returns the type as a noun phrase, such as "a boolean", for error messages and the reference pages.
-    pub fn expected(&self) -> &'static str {
+    pub(crate) fn expected(&self) -> &'static str {
         match self {
             Self::Section(_)
             | Self::TextMap { .. }
@@ -188,7 +188,7 @@ impl Kind {
 }
 
 /// Returns the fields of a mapping in order.
-pub fn iter_fields(fields: Fields) -> impl Iterator<Item = &'static Field> {
+pub(crate) fn iter_fields(fields: Fields) -> impl Iterator<Item = &'static Field> {
     fields.iter().copied().flatten()
 }
 
@@ -205,7 +205,7 @@ pub fn find_path(fields: Fields, path: &[impl AsRef<str>]) -> Option<&'static Fi
 }
 
 /// Returns the fields of the mapping at a path.
-pub fn nested_fields_at(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<Fields> {
+pub(crate) fn nested_fields_at(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<Fields> {
     let mut steps = path.iter();
     while let Some(step) = steps.next() {
         let field = find(fields, step.as_ref())?;

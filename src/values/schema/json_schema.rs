@@ -13,7 +13,7 @@ type JsonMembers = Vec<(&'static str, Value)>;
 ///
 /// The schema accepts everything that [`read`](super::read) accepts. It does not check Kubernetes types, or formats
 /// that have no pattern; only `rmq` checks those. `null` means unset.
-pub fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
+pub(crate) fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
     let draft = "http://json-schema.org/draft-07/schema#".into();
     let mut root = vec![("$schema", draft), ("title", title.into()), ("description", description.into())];
     root.extend(section_schema(fields, string_array(&["object", "null"]), language));

@@ -18,10 +18,12 @@ pub(crate) mod validate;
 use serde::de::DeserializeOwned;
 
 pub use crate::k8s::schema::Fragment;
-pub use field::{Field, Fields, Kind, find, find_path, iter_fields, nested_fields_at};
-pub use json_schema::{default, schema};
+pub use field::{Field, Fields, Kind, find, find_path};
+pub(crate) use field::{iter_fields, nested_fields_at};
+pub use json_schema::default;
+pub(crate) use json_schema::schema;
 pub(crate) use quoted::unquote;
-pub use secret::without_secrets;
+pub(crate) use secret::without_secrets;
 
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
@@ -32,7 +34,7 @@ use crate::yaml::Node;
 /// # Diagnostics
 ///
 /// Unknown keys and invalid values.
-pub fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources) -> Report<T> {
+pub(crate) fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources) -> Report<T> {
     let mut tree = tree.clone();
     unquote(fields, &mut tree);
     let diagnostics = validate::validate(fields, &tree, sources);

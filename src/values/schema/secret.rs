@@ -11,7 +11,7 @@ const NAME_VALUE_LIST_FIELDS: [&str; 2] = ["env", "httpHeaders"];
 
 /// Returns a copy of `node` with every secret masked. `key` is the node's key: a name such as `password` marks the node
 /// as secret.
-pub fn without_secrets(key: &str, node: &Node) -> Node {
+pub(crate) fn without_secrets(key: &str, node: &Node) -> Node {
     let mut masked = node.clone();
     Masker::default().mask_untyped_entry(key, &mut masked);
     masked

@@ -51,7 +51,7 @@ fn the_field_table_matches_the_structs() {
         let values = Values::deserialize(&tree).expect("values");
         let serialized = serde_json::to_value(&values).expect("JSON");
         let mut expected = as_json(&tree);
-        // The released structs cannot gain these fields, so `cluster::resolve` reads them from the tree.
+        // These values have no struct field, so `cluster::resolve` reads them from the tree.
         expected.as_object_mut().expect("a section").retain(|key, _| !crate::values::is_shared_key(key));
         for (section, key) in [
             ("", "aclSync"),

@@ -22,7 +22,7 @@ pub enum Change {
 
 impl Change {
     /// Returns the path that the change applies to.
-    pub fn path(&self) -> &FieldPath {
+    pub(crate) fn path(&self) -> &FieldPath {
         match self {
             Self::Set(path, _)
             | Self::Insert(path, _)
@@ -34,7 +34,7 @@ impl Change {
 
     /// Returns this change with `prefix` prepended to its path, for an object that is nested in its document.
     #[must_use]
-    pub fn with_prefix(&self, prefix: &FieldPath) -> Self {
+    pub(crate) fn with_prefix(&self, prefix: &FieldPath) -> Self {
         let path = prefix.clone().join(self.path());
         match self {
             Self::Set(_, value) => Self::Set(path, value.clone()),

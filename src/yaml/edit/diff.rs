@@ -4,7 +4,7 @@ use super::Change;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// Returns the smallest changes that turn `before` into `after` without moving list items.
-pub fn diff(before: &Node, after: &Node) -> Vec<Change> {
+pub(crate) fn diff(before: &Node, after: &Node) -> Vec<Change> {
     let mut changes = Vec::new();
     collect_changes(before, after, &FieldPath::root(), &mut changes);
     changes

@@ -22,17 +22,13 @@ use std::fmt;
 use std::ops::Range;
 
 pub use change::Change;
-pub use diff::diff;
+pub(crate) use diff::diff;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
 use crate::diagnostic::source::{Sources, Span};
 use crate::macros::string_enum;
 use insert::SpliceMode;
 use tree::SyntaxTree;
-
-#[cfg(not(test))]
-#[doc(hidden)]
-pub use crate::compat::yaml_edit::*;
 
 /// A byte range and its replacement text.
 pub type Edit = (Range<usize>, String);
@@ -70,7 +66,7 @@ impl fmt::Display for CannotEdit {
 /// # Errors
 ///
 /// Fails if the change cannot be made in place, or if the edited text does not parse to the expected value.
-pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
+pub(crate) fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
     let before = parse_document(text)?;
     let mut expected = before.clone();
     change.apply(&mut expected)?;
@@ -123,7 +119,12 @@ pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdi
 /// # Errors
 ///
 /// Fails if the changes cannot be made in place. The caller must then reserialize the changed tree.
-pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) -> Result<Vec<Edit>, CannotEdit> {
+pub(crate) fn plan_all(
+    text: &str,
+    before: &Node,
+    changes: &[Change],
+    expected: &Node,
+) -> Result<Vec<Edit>, CannotEdit> {
     if expected.is_same(before) {
         return Ok(Vec::new());
     }

@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use rmq::diagnostic::source::{Sources, Span};
 use rmq::i18n::Language;
-use rmq::values::{self, Exposure, Mode, Starter, Storage};
+use rmq::values::{self, Exposure, Mode, Profile, Starter, Storage};
 use rmq::yaml::{self, Duplicates};
 use serde_json::{Map, Value, json};
 
@@ -50,7 +50,7 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
 /// Returns the chart's values.yaml: the `rmq init` output, with every line after `version` commented out.
 /// Helm passes each uncommented key to `rmq` as if the user had set it.
 fn values_file() -> String {
-    let starter = values::starter(&Starter {
+    let options = Starter {
         language: Language::English,
         name: String::new(),
         namespace: String::new(),
@@ -61,7 +61,8 @@ fn values_file() -> String {
         storage: Storage::Claim(String::new()),
         external: Exposure::Inside,
         schema: None,
-    });
+    };
+    let starter = values::starter(&options, None, Profile::Basic);
     // The first two lines show an `rmq render` command, which does not apply to a chart.
     let lines: Vec<&str> = starter.lines().skip(2).collect();
     let after_version = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);

@@ -22,7 +22,7 @@ pub fn run_clippy_for_wasm() -> Result<()> {
     for selection in [
         "--package rmq --package rmq-helm-wasm --target wasm32-wasip1 -F rmq/compressed-text",
         // This also covers the library without its default features.
-        "--package rmq-web --target wasm32-unknown-unknown --no-default-features",
+        "--package rmq-web --target wasm32-unknown-unknown --no-default-features --lib --test library",
     ] {
         let mut clippy = cargo();
         clippy.arg("clippy").args(selection.split(' ')).arg("--target-dir").arg(&target_dir);

@@ -39,7 +39,7 @@ string_enum! {
 
 /// The strength of a piece of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
+pub(crate) enum Weight {
     /// Never identifies a component without stronger evidence.
     Weak = 1,
     /// Medium strength: identifies a component together with a second piece of evidence.
@@ -50,22 +50,22 @@ pub enum Weight {
 
 /// One piece of evidence, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Evidence {
+pub(crate) struct Evidence {
     /// The kind of evidence, such as a command or an image.
-    pub sign: EvidenceKind,
+    pub(crate) sign: EvidenceKind,
     /// The strength of the evidence.
-    pub weight: Weight,
+    pub(crate) weight: Weight,
     /// The role that the evidence suggests; `None` if it suggests only RocketMQ in general.
-    pub role: Option<Role>,
+    pub(crate) role: Option<Role>,
     /// A description for use in a longer message, such as ``its command runs `mqbroker` ``.
-    pub text: Message,
+    pub(crate) text: Message,
     /// The location of the manifest field that provides the evidence.
-    pub location: Option<Location>,
+    pub(crate) location: Option<Location>,
 }
 
 /// The classification of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// The container runs these roles. There are several only if its command starts several programs, or if it has the
     /// ports of both a name server and a broker.
     Roles(Vec<Role>),
@@ -77,7 +77,7 @@ pub enum Verdict {
 
 /// Classifies a container by its evidence. Strong evidence decides alone. Medium (`Middling`) evidence needs a second
 /// piece that supports the same role. Weak evidence alone never identifies a role.
-pub fn weigh(evidence: &[Evidence]) -> Verdict {
+pub(crate) fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
     let mut strong_roles: Vec<Role> = Vec::new();
     for role in strong {

@@ -8,7 +8,7 @@ use crate::yaml::FieldPath;
 
 impl Finder {
     /// Returns the `ConfigMaps` that Pods mount and that no document has defined so far.
-    pub fn missing_maps(&self) -> Vec<Identity> {
+    pub(crate) fn missing_maps(&self) -> Vec<Identity> {
         let mut missing: Vec<Identity> = Vec::new();
         for CandidateWorkload { workload, .. } in &self.candidates {
             for source in workload.volumes.iter().flat_map(Volume::config_maps) {
@@ -25,7 +25,7 @@ impl Finder {
 
     /// Registers a `ConfigMap` that no input document defines. [`Finder::finish`] loads its content by
     /// `document_index`.
-    pub fn add_map(&mut self, document_index: usize, map: Identity) {
+    pub(crate) fn add_map(&mut self, document_index: usize, map: Identity) {
         self.maps.push((ObjectPath { document: document_index, path: FieldPath::root() }, map));
     }
 }

@@ -54,13 +54,13 @@ struct SelectedPodIndexes {
 
 /// The workloads and Pods that a selector matches.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct SelectedPods<'a> {
+pub(crate) struct SelectedPods<'a> {
     /// The first matching workload.
-    pub first: Option<&'a Workload>,
+    pub(crate) first: Option<&'a Workload>,
     /// The first matching workload whose own `spec.selector` differs from this selector.
-    pub other: Option<&'a Workload>,
+    pub(crate) other: Option<&'a Workload>,
     /// The number of matching Pods.
-    pub pods: u32,
+    pub(crate) pods: u32,
 }
 
 /// The index key for selectors without labels. Such a selector can match any workload, so every workload is indexed

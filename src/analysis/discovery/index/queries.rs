@@ -27,7 +27,7 @@ impl Inventory {
 
     /// Returns true if the inventory holds an object from this document: a RocketMQ workload, one of its `ConfigMaps`,
     /// or a Service. Services count only if the input has a RocketMQ workload.
-    pub fn has_document(&self, document: usize) -> bool {
+    pub(crate) fn has_document(&self, document: usize) -> bool {
         fn has_item_in<T>(items: &[T], document: usize, path_of: impl Fn(&T) -> &ObjectPath) -> bool {
             let position = items.partition_point(|item| path_of(item).document < document);
             items.get(position).is_some_and(|item| path_of(item).document == document)
@@ -43,7 +43,7 @@ impl Inventory {
     }
 
     /// Returns the components of the workload at this position in the input.
-    pub fn components_at<'a>(
+    pub(crate) fn components_at<'a>(
         &'a self,
         object_path: &ObjectPath,
     ) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
@@ -56,13 +56,16 @@ impl Inventory {
     }
 
     /// Returns the components of a workload.
-    pub fn components_of<'a>(&'a self, workload: &Workload) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
+    pub(crate) fn components_of<'a>(
+        &'a self,
+        workload: &Workload,
+    ) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         self.components_at(&workload.place)
     }
 
     /// Returns the workloads that `selector` matches in the namespace of `workload`.
     /// If a workload is defined twice, only the first definition is returned.
-    pub fn workloads_of<'a>(
+    pub(crate) fn workloads_of<'a>(
         &'a self,
         workload: &Workload,
         selector: &'a Selector,
@@ -72,7 +75,7 @@ impl Inventory {
 
     /// Returns what the `spec.selector` of a workload matches: the number of Pods, the first workload, and the first
     /// workload whose own selector is different (`other`).
-    pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
+    pub(crate) fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
         let entry = find_by_object_path(&self.workloads, &workload.place, |workload| &workload.place);
         let selection = entry.and_then(|(position, _)| self.index().selector_matches.get(position));
         let SelectedPodIndexes { first, other, pods } = selection.copied().unwrap_or_default();
@@ -92,18 +95,18 @@ impl Inventory {
 
     /// Returns the `ConfigMap` of this name in the workload's namespace.
     /// If the `ConfigMap` is defined twice, the last definition wins, as in the API server.
-    pub fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
+    pub(crate) fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
         let maps = self.index().config_maps.get(namespace_of(&workload.identity), [name.to_owned()]);
         self.config_maps.get(maps.max_index()?)
     }
 
     /// Returns the `ConfigMap` at this position in the input, with its index in `config_maps`.
-    pub fn config_map_at(&self, object_path: &ObjectPath) -> Option<(usize, &ConfigMap)> {
+    pub(crate) fn config_map_at(&self, object_path: &ObjectPath) -> Option<(usize, &ConfigMap)> {
         find_by_object_path(&self.config_maps, object_path, |map| &map.place)
     }
 
     /// Returns the workloads whose Pods mount a `ConfigMap`.
-    pub fn mounting(&self, map: &Identity) -> impl Iterator<Item = &Workload> {
+    pub(crate) fn mounting(&self, map: &Identity) -> impl Iterator<Item = &Workload> {
         self.index()
             .workloads_by_config_map
             .get(namespace_of(map), [map.name.clone()])
@@ -111,18 +114,18 @@ impl Inventory {
     }
 
     /// Returns the distinct components that read a config file.
-    pub fn readers(&self, id: FileId) -> impl Iterator<Item = &DiscoveredComponent> {
+    pub(crate) fn readers(&self, id: FileId) -> impl Iterator<Item = &DiscoveredComponent> {
         self.index().readers.get(None, [file_key(id)]).filter_map(|position| self.parts.get(position))
     }
 
     /// Returns the first component that mounts this config file. The component's role must match the file's role.
-    pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
+    pub(crate) fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
         let mut component_indexes = self.index().components_by_mounted_file.get(None, [file_key(id)]);
         self.parts.get(component_indexes.next()?)
     }
 
     /// Returns the Service at this position in the input.
-    pub fn service_at(&self, object_path: &ObjectPath) -> Option<&Service> {
+    pub(crate) fn service_at(&self, object_path: &ObjectPath) -> Option<&Service> {
         find_by_object_path(&self.services, object_path, |service| &service.place).map(|(_, service)| service)
     }
 
@@ -144,7 +147,7 @@ impl Inventory {
     }
 
     /// Returns a NodePort or `LoadBalancer` Service for the workload. Prefers one that selects only the Pod `ordinal`.
-    pub fn external_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
+    pub(crate) fn external_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
         let external_services = |keys| self.selecting_services(&self.index().external, workload, keys);
         // A Service that selects one Pod is indexed under the Pod name label, with the workload's name as the value.
         let mut per_pod_services = external_services(vec![label_key(POD_NAME, &workload.identity.name)]);
@@ -153,7 +156,7 @@ impl Inventory {
     }
 
     /// Finds an Ingress that routes to the workload's Pods, and returns the name of its backend Service.
-    pub fn ingress_to(&self, workload: &Workload) -> Option<&Fact<String>> {
+    pub(crate) fn ingress_to(&self, workload: &Workload) -> Option<&Fact<String>> {
         self.services_of(workload).find_map(|service| {
             let name = &service.identity.name;
             let mut ingresses = self.index().ingresses.get(namespace_of(&workload.identity), [name.clone()]);
@@ -164,19 +167,19 @@ impl Inventory {
     }
 
     /// Returns the Service of this name, if it selects Pods of the workload.
-    pub fn service_of(&self, workload: &Workload, name: &str) -> Option<&Service> {
+    pub(crate) fn service_of(&self, workload: &Workload, name: &str) -> Option<&Service> {
         let named = self.index().service_names.get(namespace_of(&workload.identity), [name.to_owned()]);
         named.filter_map(|position| self.services.get(position)).find(|service| service.selects(workload))
     }
 
     /// Returns true when a headless Service has this name.
-    pub fn has_headless(&self, name: &str) -> bool {
+    pub(crate) fn has_headless(&self, name: &str) -> bool {
         let mut named = self.index().service_names.get(None, [name.to_owned()]);
         named.any(|position| self.services.get(position).is_some_and(|service| service.is_headless))
     }
 
     /// Returns the first broker that a Service selects.
-    pub fn broker_selected_by(&self, service: &Service) -> Option<&DiscoveredComponent> {
+    pub(crate) fn broker_selected_by(&self, service: &Service) -> Option<&DiscoveredComponent> {
         let index = self.index();
         let workloads = index.workloads.get(namespace_of(&service.identity), [index.service_key(service)]);
         let workloads = workloads.filter_map(|position| self.workloads.get(position));
@@ -186,13 +189,13 @@ impl Inventory {
     }
 
     /// Returns true if a PodDisruptionBudget selects Pods of the workload.
-    pub fn has_budget(&self, workload: &Workload) -> bool {
+    pub(crate) fn has_budget(&self, workload: &Workload) -> bool {
         let mut budgets = self.index().budgets.get(namespace_of(&workload.identity), lookup_keys(workload));
         budgets.any(|position| self.budgets.get(position).is_some_and(|budget| budget.selects(workload)))
     }
 
     /// Returns the PodDisruptionBudget that has the same name as the workload.
-    pub fn budget_with_same_name(&self, workload: &Workload) -> Option<&DisruptionBudget> {
+    pub(crate) fn budget_with_same_name(&self, workload: &Workload) -> Option<&DisruptionBudget> {
         let mut named =
             self.index().budget_names.get(namespace_of(&workload.identity), [workload.identity.name.clone()]);
         self.budgets.get(named.next()?)

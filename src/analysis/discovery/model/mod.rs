@@ -21,7 +21,7 @@ use crate::values::{Mode, PersistenceType};
 
 impl Model {
     /// Builds the model of discovered manifests. `sources` must hold their text.
-    pub fn from_manifests(inventory: &Inventory, sources: &Sources) -> Self {
+    pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources) -> Self {
         let indexes: Vec<usize> = (0..inventory.parts.len()).collect();
         ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) }.build_model(&indexes)
     }

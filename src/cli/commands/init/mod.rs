@@ -90,7 +90,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let starter = collect_answers(matches, is_interactive.then_some(&mut terminal), session)?;
     let zones = collect_zones(matches, is_interactive.then_some(&mut terminal), starter.mode)?;
     let profile = collect_profile(matches, is_interactive.then_some(&mut terminal), starter.mode)?;
-    let text = values::starter_with_profile(&starter, zones, profile);
+    let text = values::starter(&starter, zones, profile);
     check_values_render(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced {

@@ -9,16 +9,16 @@ use crate::diagnostic::source::Span;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Import {
     /// The file name or glob pattern.
-    pub pattern: String,
+    pub(crate) pattern: String,
     /// The span of `import` and its argument.
-    pub span: Span,
+    pub(crate) span: Span,
     /// The nesting level at which the `import` appears.
-    pub place: ImportPlace,
+    pub(crate) place: ImportPlace,
 }
 
 /// The level at which an `import` appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ImportPlace {
+pub(crate) enum ImportPlace {
     /// At the top level, where it imports server blocks.
     Top,
     /// In the server block with this index, where it imports directives.

@@ -79,7 +79,7 @@ impl Key {
 
 impl Zone {
     /// Returns true if the zone contains `name`, which must be lower-case with a trailing dot.
-    pub fn contains(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, name: &str) -> bool {
         match self {
             Self::Domain(domain) if domain == "." => true,
             Self::Domain(domain) => {

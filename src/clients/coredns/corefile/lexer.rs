@@ -13,11 +13,11 @@ pub struct Token {
     /// The 1-based line on which the token starts.
     pub line: usize,
     /// The span, including quotes.
-    pub span: Span,
+    pub(crate) span: Span,
     /// True if the token contains an environment variable, so that only CoreDNS knows its value.
-    pub has_variable: bool,
+    pub(crate) has_variable: bool,
     /// True if the token was imported from a snippet.
-    pub is_imported: bool,
+    pub(crate) is_imported: bool,
 }
 
 impl Token {

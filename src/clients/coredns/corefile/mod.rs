@@ -11,7 +11,8 @@ mod variables;
 
 use crate::diagnostic::Message;
 use crate::diagnostic::source::Span;
-pub use import::{Import, ImportPlace};
+pub use import::Import;
+pub(crate) use import::ImportPlace;
 pub(crate) use key::with_trailing_dot;
 pub use key::{Key, Zone};
 pub use lexer::Token;
@@ -31,10 +32,10 @@ pub struct ServerBlock {
     /// The zones and ports that the block serves.
     pub keys: Vec<Key>,
     /// The opening brace; `None` if the file's only server block has no braces.
-    pub open: Option<Token>,
+    pub(crate) open: Option<Token>,
     /// The closing brace. `None` if the block has no opening brace, or if CoreDNS treats a directive's `}` as the end
     /// of the block.
-    pub close: Option<Token>,
+    pub(crate) close: Option<Token>,
     /// The directives in order, with snippet imports expanded.
     pub directives: Vec<Directive>,
 }
@@ -52,13 +53,13 @@ pub struct Directive {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {
     /// The span of the error in the Corefile.
-    pub span: Span,
+    pub(crate) span: Span,
     /// The description of the error.
-    pub message: Message,
+    pub(crate) message: Message,
     /// How to fix the error.
-    pub help: Message,
+    pub(crate) help: Message,
     /// True if the error is caused by an environment variable, which may be set when CoreDNS runs.
-    pub is_of_variable: bool,
+    pub(crate) is_of_variable: bool,
 }
 
 impl ParseError {
@@ -112,13 +113,13 @@ impl Directive {
     }
 
     /// Returns true if the name is syntactically valid for a plugin.
-    pub fn is_plugin(&self) -> bool {
+    pub(crate) fn is_plugin(&self) -> bool {
         let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
         !self.name.is_empty() && self.name.bytes().all(is_name_byte)
     }
 
     /// Returns the option names: the first token of each line directly inside the directive's braces.
-    pub fn options(&self) -> impl Iterator<Item = &Token> {
+    pub(crate) fn options(&self) -> impl Iterator<Item = &Token> {
         let mut depth = 0_usize;
         // `None` at the start and after `{`, where the next token counts as the first on its line.
         let mut previous_line = None;
@@ -149,7 +150,7 @@ impl ServerBlock {
     }
 
     /// Returns the directives for the plugin `name`.
-    pub fn directives_of(&self, name: &str) -> impl Iterator<Item = &Directive> {
+    pub(crate) fn directives_of(&self, name: &str) -> impl Iterator<Item = &Directive> {
         self.directives.iter().filter(move |directive| directive.name == name)
     }
 }

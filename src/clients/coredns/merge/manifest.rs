@@ -26,7 +26,7 @@ pub struct CorefileInput<'a> {
     /// The Corefile text, extracted from the ConfigMap if there is one.
     pub corefile: String,
     /// The source map, which converts offsets in the Corefile to locations in the input.
-    pub places: SourceMap,
+    pub(crate) places: SourceMap,
     input: &'a str,
     config_map: Option<ConfigMapSource<'a>>,
 }
@@ -128,7 +128,7 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
 
 impl CorefileInput<'_> {
     /// Returns true if the Corefile is a quoted string rather than a block scalar.
-    pub fn is_quoted(&self) -> bool {
+    pub(crate) fn is_quoted(&self) -> bool {
         self.places.is_quoted()
     }
 

@@ -32,7 +32,7 @@ impl SourceMap {
     }
 
     /// Returns the source map for a Corefile in a YAML string. `scalar_span` is the span of that string in `input`.
-    pub fn from_yaml_string(source: SourceId, input: &str, scalar_span: Span, corefile: &str) -> Self {
+    pub(crate) fn from_yaml_string(source: SourceId, input: &str, scalar_span: Span, corefile: &str) -> Self {
         let quoted = || {
             let starts = corefile.match_indices('\n').map(|(end, _)| end + 1);
             Layout::QuotedScalar(scalar_span, std::iter::once(0).chain(starts).collect())

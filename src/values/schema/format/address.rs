@@ -6,7 +6,7 @@ use super::{Format, FormatError, check_dns_name, require};
 use crate::k8s::cidr::Cidr;
 
 /// The address of a node: IPv4 or a DNS name.
-pub const ADDRESS: Format = Format {
+pub(crate) const ADDRESS: Format = Format {
     expected: "an IPv4 address or a DNS name",
     help: "use an IPv4 address such as `192.168.1.176`, or a lower-case DNS name",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
@@ -22,7 +22,7 @@ pub(crate) const SERVER_ADDRESS: Format = Format {
 };
 
 /// A DNS domain.
-pub const DOMAIN: Format = Format {
+pub(crate) const DOMAIN: Format = Format {
     expected: "a DNS domain",
     help: "use lower-case letters, digits, `-` and `.`, such as `rmq.example.com`",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
@@ -30,13 +30,13 @@ pub const DOMAIN: Format = Format {
 };
 
 /// The domain of the Kubernetes cluster.
-pub const CLUSTER_DOMAIN: Format = Format {
+pub(crate) const CLUSTER_DOMAIN: Format = Format {
     help: "use the kubelet's cluster domain, such as `cluster.local`, without leading or trailing dots",
     ..DOMAIN
 };
 
 /// An IP address range in CIDR notation.
-pub const CIDR: Format = Format {
+pub(crate) const CIDR: Format = Format {
     expected: "a CIDR range",
     help: "use CIDR notation, such as `203.0.113.0/24`",
     pattern: Some("^[0-9a-fA-F.:]+/[0-9]{1,3}$"),

@@ -6,7 +6,7 @@ use super::rocketmq::{is_name_char, is_port};
 use super::{Format, FormatError, has_alphanumeric_ends, is_dns_name, require};
 
 /// An image reference.
-pub const IMAGE: Format = Format {
+pub(crate) const IMAGE: Format = Format {
     expected: "an image reference",
     help: "use `repository:tag` or `repository@sha256:digest`, with a lower-case repository",
     pattern: Some("^[a-zA-Z0-9\\[][^\\s]*$"),
@@ -14,7 +14,7 @@ pub const IMAGE: Format = Format {
 };
 
 /// A registry host with an optional path. A trailing slash is ignored.
-pub const REGISTRY: Format = Format {
+pub(crate) const REGISTRY: Format = Format {
     expected: "an image registry host",
     help: "use `host`, `host:port` or `host/path`, such as `registry.example:5000`",
     pattern: Some("^[a-zA-Z0-9\\[][a-zA-Z0-9.:/_\\]-]*$"),
@@ -22,7 +22,7 @@ pub const REGISTRY: Format = Format {
 };
 
 /// The name of an image without registry and tag.
-pub const REPOSITORY: Format = Format {
+pub(crate) const REPOSITORY: Format = Format {
     expected: "an image repository",
     help: "use a lower-case name such as `apache/rocketmq`; set the tag in `image.tag`",
     pattern: Some("^[a-zA-Z0-9\\[][a-zA-Z0-9.:/_\\]-]*$"),
@@ -32,7 +32,7 @@ pub const REPOSITORY: Format = Format {
 };
 
 /// The tag of an image, or a digest.
-pub const TAG: Format = Format {
+pub(crate) const TAG: Format = Format {
     expected: "an image tag or digest",
     help: "use a tag (at most 128 letters, digits, `_`, `.` and `-`), a digest (`sha256:` and 64 hex digits), or both \
          joined by `@`",
@@ -42,20 +42,20 @@ pub const TAG: Format = Format {
 
 /// The components of an image reference, without normalization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reference<'a> {
+pub(crate) struct Reference<'a> {
     /// The registry host and port. `None` means Docker Hub.
-    pub registry: Option<&'a str>,
+    pub(crate) registry: Option<&'a str>,
     /// The path in the registry.
-    pub path: &'a str,
+    pub(crate) path: &'a str,
     /// The tag.
-    pub tag: Option<&'a str>,
+    pub(crate) tag: Option<&'a str>,
     /// The digest, including the algorithm prefix.
-    pub digest: Option<&'a str>,
+    pub(crate) digest: Option<&'a str>,
 }
 
 impl<'a> Reference<'a> {
     /// Parses a reference. Returns `None` if container runtimes would reject it.
-    pub fn parse(text: &'a str) -> Option<Self> {
+    pub(crate) fn parse(text: &'a str) -> Option<Self> {
         let (name_and_tag, digest) = match text.split_once('@') {
             Some((name_and_tag, digest)) => (name_and_tag, Some(digest)),
             None => (text, None),
@@ -82,7 +82,7 @@ impl<'a> Reference<'a> {
     }
 
     /// Returns the normalized repository name: `nginx` becomes `docker.io/library/nginx`.
-    pub fn repository(&self) -> String {
+    pub(crate) fn repository(&self) -> String {
         match self.registry {
             Some(registry) if registry != "docker.io" => format!("{registry}/{}", self.path),
             _ if self.path.contains('/') => format!("docker.io/{}", self.path),

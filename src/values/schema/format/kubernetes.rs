@@ -4,7 +4,7 @@ use super::{Format, FormatError, has_alphanumeric_ends, is_dns_label, is_dns_nam
 use crate::k8s::Quantity;
 
 /// Any single-line or multi-line string.
-pub const TEXT: Format = Format {
+pub(crate) const TEXT: Format = Format {
     expected: "text without control characters",
     help: "remove all control characters except newlines and tabs",
     pattern: None,
@@ -12,7 +12,7 @@ pub const TEXT: Format = Format {
 };
 
 /// The name of an object.
-pub const NAME: Format = Format {
+pub(crate) const NAME: Format = Format {
     expected: "a valid Kubernetes name",
     help: "use at most 253 lower-case letters, digits, `-` and `.`; start and end with a letter or digit",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
@@ -59,14 +59,14 @@ pub(crate) const POD_NAME: Format = Format {
 };
 
 /// The name of an existing Secret.
-pub const SECRET_NAME: Format = Format {
+pub(crate) const SECRET_NAME: Format = Format {
     expected: "a valid Secret name",
     help: "use the name of a Secret in the release namespace, not its content",
     ..NAME
 };
 
 /// A label key in a selector, such as `nodeSelector`. Reserved prefixes are allowed here.
-pub const LABEL_KEY: Format = Format {
+pub(crate) const LABEL_KEY: Format = Format {
     expected: "a label key",
     help: "use `name` or `domain/name`, where `name` has at most 63 letters, digits, `-`, `_` and `.`",
     pattern: Some("^([a-z0-9][a-z0-9.-]*/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$"),
@@ -74,16 +74,16 @@ pub const LABEL_KEY: Format = Format {
 };
 
 /// The key of a user-defined label that `rmq` adds to objects.
-pub const USER_LABEL_KEY: Format = Format { check: check_user_label_key, ..LABEL_KEY };
+pub(crate) const USER_LABEL_KEY: Format = Format { check: check_user_label_key, ..LABEL_KEY };
 
 /// The key of a label for every object and Pod.
 pub(crate) const COMMON_LABEL_KEY: Format = Format { check: check_common_label_key, ..LABEL_KEY };
 
 /// The key of an annotation.
-pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
+pub(crate) const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
 
 /// The value of a label.
-pub const LABEL_VALUE: Format = Format {
+pub(crate) const LABEL_VALUE: Format = Format {
     expected: "a label value",
     help: "use at most 63 letters, digits, `-`, `_` and `.`; start and end with a letter or digit",
     pattern: Some("^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$"),
@@ -91,7 +91,7 @@ pub const LABEL_VALUE: Format = Format {
 };
 
 /// The name of a container resource, such as `cpu`.
-pub const RESOURCE_NAME: Format = Format {
+pub(crate) const RESOURCE_NAME: Format = Format {
     expected: "a resource name",
     help: "use `cpu`, `memory`, `ephemeral-storage`, `hugepages-SIZE`, or an extended resource such as `vendor.com/nic`",
     pattern: LABEL_KEY.pattern,
@@ -99,7 +99,7 @@ pub const RESOURCE_NAME: Format = Format {
 };
 
 /// A non-negative quantity.
-pub const QUANTITY: Format = Format {
+pub(crate) const QUANTITY: Format = Format {
     expected: "a quantity",
     help: "use a number with an optional suffix: `m`, `k`, `M`, `G`, `T`, `Ki`, `Mi`, `Gi`, `Ti`",
     pattern: Some("^\\+?([0-9]+\\.?[0-9]*|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"),
@@ -107,7 +107,7 @@ pub const QUANTITY: Format = Format {
 };
 
 /// A size in bytes of at least 1Mi. A smaller value almost certainly lacks its suffix.
-pub const SIZE: Format = Format {
+pub(crate) const SIZE: Format = Format {
     expected: "a size of at least 1Mi",
     help: "use a number with a unit suffix, such as `512Mi` or `20Gi`",
     pattern: QUANTITY.pattern,

@@ -10,38 +10,38 @@ mod rocketmq;
 mod timezone;
 
 pub(crate) use address::SERVER_ADDRESS;
-pub use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
-pub use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
+pub(crate) use address::{ADDRESS, CIDR, CLUSTER_DOMAIN, DOMAIN};
+pub(crate) use image::{IMAGE, REGISTRY, REPOSITORY, Reference, TAG};
 pub(crate) use kubernetes::{
     ACCESS_MODE, COMMON_LABEL_KEY, MESSAGE_SIZE, NAMESPACE, NAMESPACE_OR_ALL, POD_NAME, STORAGE_CLASS,
 };
-pub use kubernetes::{
+pub(crate) use kubernetes::{
     ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT, USER_LABEL_KEY,
 };
-pub use patch::{KIND, PATCH_OPERATION, POINTER};
-pub use rocketmq::{
+pub(crate) use patch::{KIND, PATCH_OPERATION, POINTER};
+pub(crate) use rocketmq::{
     ABSOLUTE_PATH, BROKER_NAME, CONFIG_KEY, CONFIG_VALUE, CONSUMER_GROUP, DURATION, GROUP_INDEX, INTERVAL, JVM_OPTION,
     PEER, PORT_RANGE, RESOURCE, TOPIC, USER_NAME, VERSION, seconds,
 };
 pub(crate) use rocketmq::{DEAD_LETTER_PREFIX, REBUILD_ID, RELATIVE_PATH, TOPIC_RESOURCE, contains_second_option};
-pub use timezone::TIMEZONE;
+pub(crate) use timezone::TIMEZONE;
 
 /// A validation rule for string values, with its description and help text.
 #[derive(Debug)]
 pub struct Format {
     /// A description of valid strings for error messages, with an article: "a DNS domain".
-    pub expected: &'static str,
+    pub(crate) expected: &'static str,
     /// How to write a valid value, as an imperative clause.
-    pub help: &'static str,
+    pub(crate) help: &'static str,
     /// A JSON Schema pattern that matches every valid string. It may match invalid ones too.
-    pub pattern: Option<&'static str>,
+    pub(crate) pattern: Option<&'static str>,
     /// Validates a string. The error may carry more specific help.
-    pub check: fn(&str) -> Result<(), FormatError>,
+    pub(crate) check: fn(&str) -> Result<(), FormatError>,
 }
 
 /// The error for a string that does not match a format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FormatError {
+pub(crate) enum FormatError {
     /// A generic error: the format's general `help` text explains the fix.
     Plain,
     /// An error with specific help: this text replaces the format's general `help`.
@@ -50,7 +50,7 @@ pub enum FormatError {
 
 impl Format {
     /// Returns true if the string matches the format.
-    pub fn accepts(&self, text: &str) -> bool {
+    pub(crate) fn accepts(&self, text: &str) -> bool {
         (self.check)(text).is_ok()
     }
 }

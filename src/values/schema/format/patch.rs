@@ -5,7 +5,7 @@ use super::{Format, require};
 const JSON_PATCH_OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "copy", "test"];
 
 /// The kind of an object.
-pub const KIND: Format = Format {
+pub(crate) const KIND: Format = Format {
     expected: "an object kind",
     help: "use the kind as spelled in manifests, such as `StatefulSet`",
     pattern: Some("^[A-Z][A-Za-z0-9]{0,62}$"),
@@ -16,7 +16,7 @@ pub const KIND: Format = Format {
 };
 
 /// An operation of a JSON patch.
-pub const PATCH_OPERATION: Format = Format {
+pub(crate) const PATCH_OPERATION: Format = Format {
     expected: "a JSON patch operation",
     help: "use `add`, `remove`, `replace`, `move`, `copy` or `test`",
     pattern: Some("^(add|remove|replace|move|copy|test)$"),
@@ -24,7 +24,7 @@ pub const PATCH_OPERATION: Format = Format {
 };
 
 /// A JSON pointer to a field.
-pub const POINTER: Format = Format {
+pub(crate) const POINTER: Format = Format {
     expected: "a JSON pointer",
     help: "start with `/`; in a key, escape `/` as `~1` and `~` as `~0`",
     pattern: Some("^/([^~]|~[01])*$"),

@@ -4,7 +4,7 @@ use super::{Format, FormatError, has_no_control_chars, is_dns_name, is_number, r
 use crate::k8s::PortRange;
 
 /// A RocketMQ version.
-pub const VERSION: Format = Format {
+pub(crate) const VERSION: Format = Format {
     expected: "a `MAJOR.MINOR.PATCH` version",
     help: "use the full version, such as `4.9.7`; to select an image, set `image.repository` and `image.tag`",
     pattern: Some("^[0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4}$"),
@@ -12,7 +12,7 @@ pub const VERSION: Format = Format {
 };
 
 /// The name of a RocketMQ cluster or broker. RocketMQ creates a topic with this name.
-pub const BROKER_NAME: Format = Format {
+pub(crate) const BROKER_NAME: Format = Format {
     expected: "a valid RocketMQ name",
     help: "use at most 127 letters, digits, `-` and `_`, and do not start with `-`: RocketMQ creates a topic with \
          this name",
@@ -21,7 +21,7 @@ pub const BROKER_NAME: Format = Format {
 };
 
 /// The name of an ACL user.
-pub const USER_NAME: Format = Format {
+pub(crate) const USER_NAME: Format = Format {
     expected: "a valid ACL user name",
     help: "use at most 64 letters, digits, `-`, `_` and `.`",
     pattern: Some("^[A-Za-z0-9_.-]{1,64}$"),
@@ -31,7 +31,7 @@ pub const USER_NAME: Format = Format {
 };
 
 /// The resource of an ACL rule: a topic, a consumer group, a prefix of these that ends with `*`, or `*`.
-pub const RESOURCE: Format = Format {
+pub(crate) const RESOURCE: Format = Format {
     expected: "a valid RocketMQ name or `*`",
     help: "use letters, digits, `-` and `_`, such as `orders`; `*` may only come last, as in `pay*`",
     pattern: Some("^[A-Za-z0-9_-]*[*]?$"),
@@ -60,7 +60,7 @@ pub(crate) const REBUILD_ID: Format = Format {
 };
 
 /// A topic that applications may use.
-pub const TOPIC: Format = Format {
+pub(crate) const TOPIC: Format = Format {
     expected: "a valid topic name",
     help: "use at most 127 letters, digits, `-` and `_`, such as `orders`; system topic names are reserved",
     pattern: Some("^[A-Za-z0-9_-]{1,127}$"),
@@ -73,7 +73,7 @@ pub const TOPIC: Format = Format {
 };
 
 /// The name of a consumer group.
-pub const CONSUMER_GROUP: Format = Format {
+pub(crate) const CONSUMER_GROUP: Format = Format {
     expected: "a valid consumer group name",
     help: "use at most 120 letters, digits, `-` and `_`, such as `order-workers`",
     pattern: Some("^[A-Za-z0-9_-]{1,120}$"),
@@ -95,7 +95,7 @@ fn is_system_topic(topic: &str) -> bool {
 }
 
 /// A path in a container or on a node.
-pub const ABSOLUTE_PATH: Format = Format {
+pub(crate) const ABSOLUTE_PATH: Format = Format {
     expected: "an absolute path",
     help: "use a path that starts with `/` and contains no `..` or `:`, such as `/var/lib/rocketmq`",
     pattern: Some("^/"),
@@ -111,7 +111,7 @@ pub(crate) const RELATIVE_PATH: Format = Format {
 };
 
 /// A key in a properties file.
-pub const CONFIG_KEY: Format = Format {
+pub(crate) const CONFIG_KEY: Format = Format {
     expected: "a config key",
     help: "use a RocketMQ config key, such as `flushDiskType`: only letters, digits, `.`, `_` and `-` are allowed",
     pattern: Some("^[A-Za-z][A-Za-z0-9_.-]*$"),
@@ -119,7 +119,7 @@ pub const CONFIG_KEY: Format = Format {
 };
 
 /// A value in a properties file. Surrounding whitespace is rejected: RocketMQ keeps it, which breaks numbers and names.
-pub const CONFIG_VALUE: Format = Format {
+pub(crate) const CONFIG_VALUE: Format = Format {
     expected: "a single-line config value",
     help: "put the value on one line, without leading or trailing whitespace",
     pattern: None,
@@ -127,7 +127,7 @@ pub const CONFIG_VALUE: Format = Format {
 };
 
 /// The index of a broker group.
-pub const GROUP_INDEX: Format = Format {
+pub(crate) const GROUP_INDEX: Format = Format {
     expected: "a broker group index",
     help: "use the zero-based group index as the key: `\"0\": {brokerName: broker-a}`",
     pattern: Some("^(0|[1-9][0-9]{0,3})$"),
@@ -135,7 +135,7 @@ pub const GROUP_INDEX: Format = Format {
 };
 
 /// A single JVM option.
-pub const JVM_OPTION: Format = Format {
+pub(crate) const JVM_OPTION: Format = Format {
     expected: "a single JVM option",
     help: "use one list item per option, starting with `-`, such as `-XX:+UseG1GC`",
     pattern: Some("^-\\S"),
@@ -187,7 +187,7 @@ pub(crate) fn contains_second_option(text: &str) -> bool {
 }
 
 /// A Raft peer in DLedger's notation.
-pub const PEER: Format = Format {
+pub(crate) const PEER: Format = Format {
     expected: "a Raft peer",
     help: "use `ID-HOST:PORT`, where ID is a letter followed by a number, such as `n0-broker-0.example.svc:40911`",
     pattern: Some("^[a-z][0-9]{1,4}-[a-z0-9.-]+:[0-9]{1,5}$"),
@@ -195,7 +195,7 @@ pub const PEER: Format = Format {
 };
 
 /// A Prometheus duration with a single unit.
-pub const DURATION: Format = Format {
+pub(crate) const DURATION: Format = Format {
     expected: "a duration",
     help: "use an integer followed by `s`, `m` or `h`, such as `30s` or `10m`",
     pattern: Some("^[1-9][0-9]{0,4}[smh]$"),
@@ -204,7 +204,7 @@ pub const DURATION: Format = Format {
 
 /// A Prometheus scrape interval. It must be well below five minutes, because Prometheus treats a series as stale after
 /// five minutes without a sample.
-pub const INTERVAL: Format = Format {
+pub(crate) const INTERVAL: Format = Format {
     expected: "a duration of at most two minutes",
     help: "use an integer followed by `s`, such as `30s`",
     pattern: Some("^[1-9][0-9]{0,2}[sm]$"),
@@ -212,7 +212,7 @@ pub const INTERVAL: Format = Format {
 };
 
 /// Converts a [`DURATION`], such as `10m`, to seconds. Returns `None` if the text is not a valid duration.
-pub fn seconds(text: &str) -> Option<u32> {
+pub(crate) fn seconds(text: &str) -> Option<u32> {
     let unit_start = text.len().checked_sub(1)?;
     let (number, unit) = text.split_at_checked(unit_start)?;
     let unit_seconds = match unit {
@@ -227,7 +227,7 @@ pub fn seconds(text: &str) -> Option<u32> {
 }
 
 /// A port range, such as `30000-32767`.
-pub const PORT_RANGE: Format = Format {
+pub(crate) const PORT_RANGE: Format = Format {
     expected: "a port range",
     help: "use `MIN-MAX`, such as `30000-32767`",
     pattern: Some("^[0-9]{1,5}-[0-9]{1,5}$"),

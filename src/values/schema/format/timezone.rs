@@ -6,7 +6,7 @@ use super::{Format, FormatError};
 ///
 /// **Invariant:** `timezones.txt` lists only IDs that the JVM of every RocketMQ image supports. It omits IDs added
 /// after 2018, and ambiguous three-letter IDs that Java may resolve to a different zone than the user intends.
-pub const TIMEZONE: Format = Format {
+pub(crate) const TIMEZONE: Format = Format {
     expected: "a time zone that Java supports",
     help: "use a tz database name, such as `UTC` or `Asia/Shanghai`",
     pattern: Some("^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"),

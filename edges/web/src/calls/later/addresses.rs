@@ -48,10 +48,10 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         let translated_purpose =
             |address: &Address| (translator.text)(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
         let output = match request.format {
-            Format::Table => addresses::table_in(&addresses, translator),
+            Format::Table => addresses::table(&addresses, translator),
             Format::Csv => addresses::csv(&addresses),
             Format::Json => addresses::json(&addresses),
-            Format::Firewalld => addresses::firewalld_in(&addresses, translator),
+            Format::Firewalld => addresses::firewalld(&addresses, translator),
         };
         Response { output, purposes: addresses.iter().map(translated_purpose).collect(), addresses }
     })

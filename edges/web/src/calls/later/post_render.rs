@@ -45,7 +45,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         pipeline::post_render(sources, stream, &config, &release)
     });
     let translator = super::translator(request.language);
-    let report = report::text_in(sources, &result, translator);
+    let report = report::text(sources, &result, translator);
     // If the input is a KRM function's `ResourceList`, the output is one too. Otherwise it is multi-document YAML.
     let resource_list_output = results::resource_list(sources, stream, &result);
     let output_text =

@@ -41,7 +41,7 @@ fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 /// Checks a `plain_acl.yml`.
 ///
 /// **Invariant:** no finding contains a password.
-pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
+pub(crate) fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     let text = &file.text;
     let Some(file_location) = text.location else { return Diagnostics::new() };
     let locator = ConfigLocator::new(sources, file);

@@ -9,7 +9,7 @@ pub(crate) const CODE: Code = Code { number: 123, name: "object-twice" };
 pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
 
 /// Returns the finding for a workload that a later definition in the same file overrides.
-pub fn duplicate_workload_finding(workload: &Workload) -> Diagnostic {
+pub(crate) fn duplicate_workload_finding(workload: &Workload) -> Diagnostic {
     let message = msg!(
         "duplicate object: {} is defined again below, and only the last definition takes effect",
         workload.identity

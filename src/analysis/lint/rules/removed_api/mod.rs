@@ -61,7 +61,7 @@ fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
 }
 
 /// Reports an object that has a kind and a name but no `apiVersion`.
-pub fn check_missing_api_version(object: &Object<'_>) -> Option<Diagnostic> {
+pub(crate) fn check_missing_api_version(object: &Object<'_>) -> Option<Diagnostic> {
     let identity = &object.identity;
     let lacks_version = identity.api_version.is_empty() && !identity.kind.is_empty() && !identity.name.is_empty();
     let message = msg!("Kubernetes rejects {}: it has no `apiVersion`", identity);
