@@ -92,9 +92,10 @@ fn gitops_tools_keep_volumes_and_prune_jars_last() {
     let storage = "namesrv: {persistence: {enabled: true}}\nbroker: {groups: 2, persistence: {type: local}}\n\
         nodes: [{name: a}, {name: b}, {name: c}]\nacl: {enabled: true, adminSecret: admin}\n";
     for (values, is_protected, common) in [
-        ("", false, ""),
-        ("protectClaims: true", true, ""),
-        ("commonAnnotations: {argocd.argoproj.io/sync-options: Validate=false}", false, "Validate=false,"),
+        ("", true, ""),
+        ("protectClaims: null", true, ""),
+        ("protectClaims: false", false, ""),
+        ("commonAnnotations: {argocd.argoproj.io/sync-options: Validate=false}", true, "Validate=false,"),
     ] {
         let (mut claims, mut volumes, mut jars) = (0, 0, 0);
         for rendered in render_valid(&format!("{storage}{values}")).objects {
@@ -115,6 +116,7 @@ fn gitops_tools_keep_volumes_and_prune_jars_last() {
             } else if object.get("binaryData").is_some() {
                 jars += 1;
                 assert_eq!(options, Some(format!("{common}PruneLast=true")));
+                assert_eq!(annotation(&object, "helm.sh/resource-policy").as_deref(), Some("keep"));
                 assert_eq!(annotation(&object, "kustomize.toolkit.fluxcd.io/prune").as_deref(), Some("disabled"));
             }
         }
@@ -163,5 +165,27 @@ fn need_wait_for_service_is_set_only_for_versions_where_it_works() {
         let rendered = render_valid(&format!("version: {version}\n"));
         let config = find_object(&rendered.objects, "ConfigMap", "rocketmq-namesrv-config");
         assert_eq!(config.text.contains("needWaitForService=true"), waits, "{version}");
+    }
+}
+
+#[test]
+fn default_memory_requests_cover_the_jvm() {
+    for (values, workload, expected) in [
+        ("{}", "rocketmq-namesrv", Some("384Mi")),
+        ("{}", "rocketmq-controller", Some("384Mi")),
+        ("{}", "rocketmq-broker", Some("2151Mi")),
+        ("{}", "rocketmq-console", Some("1280Mi")),
+        ("proxy: {enabled: true, jvm: {heap: 2Gi}}", "rocketmq-proxy", Some("2458Mi")),
+        ("namesrv: {jvm: {heap: 96Mi}}", "rocketmq-namesrv", Some("256Mi")),
+        ("namesrv: {resources: {limits: {memory: 350Mi}}}", "rocketmq-namesrv", Some("350Mi")),
+        ("namesrv: {resources: {requests: {memory: 256Mi}}}", "rocketmq-namesrv", Some("256Mi")),
+        ("namesrv: {resources: {requests: {memory: null}}}", "rocketmq-namesrv", None),
+    ] {
+        let objects = render_valid(values).objects;
+        let is_workload = |kind: &str| matches!(kind, "StatefulSet" | "Deployment");
+        let rendered = objects.iter().find(|object| object.name == workload && is_workload(&object.kind)).unwrap();
+        let object = serde_json::to_value(parse_object(&rendered.text)).unwrap();
+        let request = &object["spec"]["template"]["spec"]["containers"][0]["resources"]["requests"]["memory"];
+        assert_eq!(request.as_str(), expected, "{workload} with {values}");
     }
 }

@@ -8,8 +8,9 @@
 # The replication mode, which determines what happens when a master fails. `controller`: automatic
 # failover within seconds. `replicated`: the group is read-only until its master returns.
 # `standalone`: no replicas; messages are unavailable until the broker returns. `dledger`:
-# Raft-based failover for RocketMQ 4.9; the default if `version` is 4.x. Cannot be changed later.
-# See docs/modes.md.
+# Raft-based failover for RocketMQ 4.9; the default if `version` is 4.x. `dledger` acknowledges
+# messages before it flushes them, so a power loss on several nodes can lose some. Cannot be changed
+# later. See docs/modes.md.
 # mode: controller
 # The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to
 # 4.9.7 with `mode: dledger`. Pin it: a change restarts all Pods.
@@ -17,9 +18,6 @@ version: "5.5.0"
 # # The time zone of all containers, as a tz database name. Expired messages are deleted at hour
 # # `deleteWhen` (default 04) in this zone; 04:00 UTC is noon in Beijing.
 # timezone: UTC
-# # Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster. See
-# # docs/guides/gitops.md.
-# protectClaims: true
 
 # # An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i.
 # # Required for local volumes, and for external clients that connect through nodes.

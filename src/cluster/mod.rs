@@ -18,6 +18,7 @@ pub(crate) mod image_reference;
 mod listener;
 mod load_balancers;
 mod members;
+pub(crate) mod memory;
 pub mod model;
 pub mod naming;
 pub(crate) mod node_ports;

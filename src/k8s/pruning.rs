@@ -1,4 +1,4 @@
-//! The annotations that keep Argo CD and Flux from deleting an object.
+//! The annotations that keep Argo CD, Flux and Helm from deleting an object.
 //!
 //! Sources: Argo CD documentation, "Sync Options"; Flux documentation, "Kustomization".
 
@@ -14,6 +14,9 @@ pub(crate) const KEEP_OPTIONS: [&str; 2] = ["Prune=false", "Delete=false"];
 pub(crate) const PRUNE_LAST_OPTION: &str = "PruneLast=true";
 
 pub(crate) const FLUX_KEEP: (&str, &str) = ("kustomize.toolkit.fluxcd.io/prune", "disabled");
+
+/// Keeps an object when it leaves a release, and in an uninstall. In an upgrade, Helm reads it from the live object.
+pub(crate) const HELM_KEEP: (&str, &str) = ("helm.sh/resource-policy", "keep");
 
 /// Without this annotation, a kept object leaves its Application `OutOfSync`.
 pub(crate) const IGNORE_EXTRANEOUS: (&str, &str) = ("argocd.argoproj.io/compare-options", "IgnoreExtraneous");
@@ -49,7 +52,7 @@ pub(crate) fn keep_from_flux(annotations: &mut BTreeMap<String, String>) {
 pub(crate) fn only_adds_protection(key: &str, old: Option<&str>, new: Option<&str>) -> bool {
     let Some(new) = new else { return false };
     if key != SYNC_OPTIONS {
-        return (key, new) == FLUX_KEEP;
+        return [FLUX_KEEP, HELM_KEEP].contains(&(key, new));
     }
 
     let mut remaining: Vec<&str> = split_options(old.unwrap_or_default()).collect();

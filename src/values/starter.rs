@@ -85,7 +85,6 @@ pub fn starter(options: &Starter, zones: Option<u32>, profile: Profile) -> Strin
     writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
     writer.write_default("timezone");
-    writer.write_field("", "protectClaims", "true");
     writer.write_nodes(options);
     writer.out.push('\n');
     match zones {

@@ -25,7 +25,7 @@ fn each_omission_fails_only_the_checklist() {
         ("traffic: {perSecond: 200, size: 1Ki}", "", &["RMQ076"]),
         ("version: 5.5.0", "", &["RMQ077"]),
         ("memory: 384Mi", "memory: 256Mi", &["RMQ341", "RMQ341"]),
-        ("console: {enabled: false}", "", &["RMQ341"]),
+        ("console: {enabled: false}", "console: {resources: {requests: {memory: 256Mi}}}", &["RMQ341"]),
     ] {
         let input = PRODUCTION.replace(old, new);
         let output = lint(&input);

@@ -99,10 +99,22 @@ fn status_says_if_it_may_not_list_the_claims() {
 }
 
 #[test]
-fn plan_explains_that_claims_cannot_be_protected_later() {
-    let dir = deployed(&["a"]).with_file("values.yaml", "protectClaims: true");
-    let plan = run_in(&dir, "plan --live values.yaml").run().stdout;
-    assert!(plan.contains("`protectClaims` cannot change in a running cluster"), "{plan}");
+fn plan_prints_the_line_that_keeps_the_claim_protection_of_a_running_cluster() {
+    for (line, new_values) in [
+        ("protectClaims: false", "{}"),
+        ("protectClaims: false", "broker: {persistence: {size: 40Gi}}"),
+        ("protectClaims: true", "protectClaims: false"),
+    ] {
+        let old = rmq(["render", "a", "-n", "mq", "-f", "-"]).stdin(line).run().success();
+        let dir = cluster(&[])
+            .with_file("objects.yaml", old.replace("\nmetadata:\n", "\nmetadata:\n  uid: a\n"))
+            .with_file("old.yaml", old)
+            .with_file("values.yaml", new_values);
+        for command in ["plan --live values.yaml", "plan old.yaml values.yaml"] {
+            let plan = run_in(&dir, command).run().stdout;
+            assert!(plan.contains(&format!("Set `{line}` in your values")), "{command}, {new_values}: {plan}");
+        }
+    }
 }
 
 #[test]

@@ -35,12 +35,28 @@ fn without_agent_config_map(manifests: &str) -> String {
 
 #[test]
 fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed() {
-    let values = read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\n";
+    let values = read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\nprotectClaims: false\n";
     let (old, new) = (read("tests/e2e/released/coordinator.yaml"), render(&values));
     let new = new.replace("namespace: default", "namespace: upgraded").replace(".default.svc", ".upgraded.svc");
     assert_only_restarts(&assess(&old, &new));
     let rollback = assess(&new, &old);
     assert!(rollback.not_assessed.is_empty(), "{}", plan_text(&rollback));
+}
+
+#[test]
+fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_it() {
+    let old = read("tests/e2e/released/controller-15b44d42.yaml");
+    let values = read("tests/e2e/values/small.yaml")
+        .replace("namesrv:\n", "console: {enabled: false}\nnamesrv:\n  replicas: 1\n")
+        .replace("controller:\n", "controller:\n  replicas: 1\n");
+    let old = old.replace("namespace: mq", "namespace: default").replace(".mq.svc", ".default.svc");
+    let unpinned = assess(&old, &render(&values));
+    assert_eq!(worst_severity(&unpinned), Some(Severity::Refused), "{}", plan_text(&unpinned));
+    assert!(plan_text(&unpinned).contains("`protectClaims: false`"), "{}", plan_text(&unpinned));
+
+    let pinned = assess(&old, &render(&format!("{values}protectClaims: false\n")));
+    assert!(pinned.not_assessed.is_empty(), "{}", plan_text(&pinned));
+    assert!(worst_severity(&pinned) < Some(Severity::Refused), "{}", plan_text(&pinned));
 }
 
 #[test]

@@ -58,7 +58,6 @@ pub(crate) use rules::unknown_broker_key::describe_key_absence;
 pub use rules::{CODES, MODEL_RULES};
 use settings::Completeness;
 pub(crate) use shared::config_keys::redacted_key;
-pub(crate) use shared::memory::minimum_usage;
 
 /// The result of the manifest checks.
 #[derive(Clone, Debug)]

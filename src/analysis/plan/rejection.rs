@@ -105,9 +105,18 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
                  labels, so it never updates or replaces them"
             ))
         }
-        "StatefulSet" if rejected.iter().all(is_claim_protection) => {
+        "StatefulSet" if rejected.iter().any(is_claim_protection) => {
+            let was_protected = rejected.iter().any(|change| is_claim_protection(change) && change.is_removal());
+            let help = if was_protected {
+                msg!("Set `protectClaims: true` in your values: it cannot change in a running cluster")
+            } else {
+                msg!(
+                    "Set `protectClaims: false` in your values: it cannot change in a running cluster. Annotate the \
+                     existing PVCs instead"
+                )
+            };
             rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
-                .help(msg!("`protectClaims` cannot change in a running cluster. Annotate the existing PVCs instead"))
+                .help(help)
                 .with_guide("gitops.md")
         }
         "StatefulSet"

@@ -237,7 +237,7 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         autoscaling: platform::autoscaling(input),
         service_annotations: platform::service_annotations(input),
         ip_family_policy: text_at("ipFamilyPolicy"),
-        protects_claims: input.yaml_node_at("protectClaims").is_some_and(|node| node.value == true.into()),
+        protects_claims: input.yaml_node_at("protectClaims").is_none_or(|node| node.value != false.into()),
         mesh_requests: platform::mesh_requests(input, cluster),
         log_level: text_at("logs.level").map(|level| level.to_ascii_uppercase()),
         logs_json: text_at("logs.format").is_some_and(|format| format == "json"),
@@ -343,6 +343,9 @@ fn resolve_process(
     if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
         drop_limited_default_requests(input, &mut resources);
     }
+    if let Some(jvm) = &jvm {
+        raise_default_memory_request(input, jvm, &mut resources);
+    }
     let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
     let mut workload = values::Workload { zones, ..platform::with_inherited(input, role.section(), workload) };
@@ -357,6 +360,18 @@ fn resolve_process(
         workload.resolved.jvm_option_locations.push(location);
     }
     Process { role, image, origin, memory: Memory { resources, jvm }, workload }
+}
+
+/// Raises the default memory request to what the JVM needs. A request that the values set or remove stays as it is.
+fn raise_default_memory_request(input: &ResolveInput<'_>, jvm: &Jvm, resources: &mut Resources) {
+    let needed = super::memory::default_request(jvm, resources);
+    if let Some(request) = resources.requests.get_mut("memory")
+        && !input.loaded.is_set(&request.field)
+        && request.units() < needed
+        && let Some(raised) = Quantity::parse(&crate::k8s::size::format_exact(needed))
+    {
+        request.value = raised;
+    }
 }
 
 /// Drops a default request if the user sets a limit, because the limit may be lower than that request. Kubernetes then

@@ -48,13 +48,13 @@ pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Met
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
     // Pods mount the old ConfigMap until their sync wave replaces them.
     pruning::add_sync_option(&mut meta.annotations, pruning::PRUNE_LAST_OPTION);
+    // Helm and Flux delete before the rollout ends, and a Pod mounts its ConfigMaps again after a node reboot.
+    let (key, value) = pruning::HELM_KEEP;
+    meta.annotations.insert(key.to_owned(), value.to_owned());
     if cluster.embeds_jars() {
-        // Flux prunes before the rollout ends, and a Pod mounts its ConfigMaps again after a node reboot.
         pruning::keep_from_flux(&mut meta.annotations);
     } else {
         meta.annotations.insert(naming::SEPARATE_JAR_ANNOTATION.to_owned(), "true".to_owned());
-        // Otherwise, a Helm release that embedded the jar would delete it with its next upgrade.
-        meta.annotations.insert("helm.sh/resource-policy".to_owned(), "keep".to_owned());
     }
     meta
 }

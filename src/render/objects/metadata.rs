@@ -20,10 +20,6 @@ const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
 const CONFIRM_PRUNE: (&str, &str) = (pruning::SYNC_OPTIONS, "Prune=confirm");
 
-/// The annotation that, set to `keep`, makes `helm uninstall` keep local PVs. Otherwise Helm would delete the PVs but
-/// leave the PVCs that are bound to them.
-const HELM_RESOURCE_POLICY: &str = "helm.sh/resource-policy";
-
 /// The `metadata` of an object.
 pub(super) struct Metadata {
     pub(super) component: Component,
@@ -67,7 +63,9 @@ impl Metadata {
 
     /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
     pub(super) fn for_volume(cluster: &Cluster, component: Component, name: String) -> Self {
-        let keep = (managed_by(cluster) == "Helm").then(|| (HELM_RESOURCE_POLICY.to_owned(), "keep".to_owned()));
+        // `helm uninstall` would delete the PVs, but leave the PVCs that are bound to them.
+        let (key, value) = pruning::HELM_KEEP;
+        let keep = (managed_by(cluster) == "Helm").then(|| (key.to_owned(), value.to_owned()));
         let (key, value) = pruning::IGNORE_EXTRANEOUS;
         let stay_synced = (key.to_owned(), value.to_owned());
         let defaults = wave_annotation(sync_wave(cluster, component)).into_iter().chain(keep).chain([stay_synced]);

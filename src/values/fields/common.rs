@@ -123,7 +123,11 @@ pub(super) const MQADMIN_RESOURCES: &[Field] =
 pub(super) const AGENT_RESOURCES: &[Field] =
     &[resources_field(&[&[requests_field(&[("cpu", "50m"), ("memory", "64Mi")]), limits_field(&[])]])];
 
-/// The default resources of name servers, controllers, RocketMQ Dashboard and the exporter.
+/// The default resources of RocketMQ Dashboard and the exporter, whose heap is 1 GiB without a memory limit.
+pub(super) const SPRING_BOOT_RESOURCES: &[Field] =
+    &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "1280Mi")]), limits_field(&[])]])];
+
+/// The default resources of name servers and controllers.
 /// Without resource requests, these Pods would be the first to be OOMKilled on a node.
 pub(super) const SMALL_RESOURCES: &[Field] =
     &[resources_field(&[&[requests_field(&[("cpu", "100m"), ("memory", "256Mi")]), limits_field(&[])]])];
@@ -143,8 +147,9 @@ pub(crate) const fn requests_field(default: &'static [(&'static str, &'static st
     Field::new(
         "requests",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
-        "Resource requests. Set an entry to `null` to remove it.",
-        "Kubernetes 为容器预留的资源；写 `null` 可去掉某一项。",
+        "Resource requests. Set an entry to `null` to remove it. For a component with `jvm` settings, the default \
+         memory request rises to what the JVM needs.",
+        "Kubernetes 为容器预留的资源；写 `null` 可去掉某一项。对于有 `jvm` 设置的组件，默认的内存请求会提高到 JVM 所需的大小。",
     )
 }
 

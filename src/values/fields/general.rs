@@ -1,7 +1,7 @@
 //! Cluster-wide fields.
 
 use super::acl::ACL_SYNC_FIELDS;
-use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES};
+use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES, SPRING_BOOT_RESOURCES};
 use super::patches::PATCH_FIELDS;
 use super::{
     Acl, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,
@@ -104,7 +104,7 @@ section! {
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
         "TLS for client connections and between components. See docs/tls.md.",
         "客户端连接以及集群内部连接的 TLS：见 docs/zh/tls.md。";
-    "console" console: Console = Kind::Section(&[Console::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
+    "console" console: Console = Kind::Section(&[Console::FIELDS, SPRING_BOOT_RESOURCES, PROBES_FIELD, COMMON]),
         "RocketMQ Dashboard, a web console for topics, consumers and messages.",
         "RocketMQ Dashboard 网页控制台，可查看主题、消费者和消息。";
     "metrics" metrics: Metrics = Kind::Section(&[Metrics::FIELDS]),

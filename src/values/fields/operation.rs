@@ -1,6 +1,6 @@
 //! Metrics, logs, the toolbox and the smoke test.
 
-use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SMALL_RESOURCES, Workload};
+use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SPRING_BOOT_RESOURCES, Workload};
 use crate::k8s::Quantity;
 use crate::values::StringMap;
 use crate::values::schema::{Field, Kind, format};
@@ -14,7 +14,7 @@ section! {
     "port" port: u16 = Kind::port(5557),
         "The metrics port of each Pod.",
         "每个 Pod 提供指标的端口。";
-    "exporter" exporter: Exporter = Kind::Section(&[Exporter::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
+    "exporter" exporter: Exporter = Kind::Section(&[Exporter::FIELDS, SPRING_BOOT_RESOURCES, PROBES_FIELD, COMMON]),
         "The metrics exporter for RocketMQ 4.9. One instance serves the whole cluster.",
         "用于 4.9 的 exporter，整个集群一个。";
     "podMonitor" pod_monitor: PodMonitor = Kind::Section(&[PodMonitor::FIELDS]),

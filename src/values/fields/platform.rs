@@ -54,10 +54,10 @@ pub(crate) const SHARED_FIELDS: &[Field] = &[
     ),
     Field::new(
         "protectClaims",
-        Kind::Switch(false),
-        "Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster. See \
-         docs/guides/gitops.md.",
-        "阻止 Argo CD 和 Flux 删除 PVC。运行中的集群不能修改此项。见 docs/zh/guides/gitops.md。",
+        Kind::Switch(true),
+        "Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster, so set it to false \
+         for one that was created without it. See docs/guides/gitops.md.",
+        "阻止 Argo CD 和 Flux 删除 PVC。运行中的集群不能修改此项；创建时未启用的集群请设为 false。见 docs/zh/guides/gitops.md。",
     ),
 ];
 

@@ -83,6 +83,13 @@ impl Helm {
         self.run(&self.with_post_renderer(args))
     }
 
+    /// Rolls back to the previous revision. Helm 4 warns about each object that it has kept since that revision.
+    pub fn roll_back(&self, release: &str, namespace: &str) -> Result<()> {
+        let output = self.run_unchecked(&["rollback", release, "-n", namespace])?;
+        ensure!(output.status.success(), "{} rollback: {}", self.name, stderr_text(&output));
+        Ok(())
+    }
+
     /// Runs a Helm command that must fail.
     pub fn expect_failure(&self, args: &[&str]) -> Result<HelmFailure> {
         let report = self.report_path();

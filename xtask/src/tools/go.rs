@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 
 use crate::{cache, process};
 
-pub const HELM_3_PACKAGE: &str = "helm.sh/helm/v3/cmd/helm@v3.22.0";
+pub const HELM_3_PACKAGE: &str = "helm.sh/helm/v3/cmd/helm@v3.22.1";
 pub const HELM_4_PACKAGE: &str = "helm.sh/helm/v4/cmd/helm@v4.3.1";
 /// The pinned Go packages of Helm 3 and Helm 4.
 pub const HELM_PACKAGES: [&str; 2] = [HELM_3_PACKAGE, HELM_4_PACKAGE];

@@ -7,7 +7,6 @@ pub(super) mod dashboards;
 pub(super) mod exposure;
 pub(super) mod harmful_setting;
 pub(super) mod hosts;
-pub(super) mod memory;
 pub(super) mod ports;
 pub(super) mod programs;
 pub(super) mod raft;

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::analysis::discovery::Workload;
-use crate::analysis::lint::minimum_usage;
 use crate::analysis::plan::comparison::{Comparison, ObjectPair, ObjectVersion};
 use crate::analysis::plan::json::{Lookup, to_u32};
 use crate::analysis::plan::rollout::Strategy;
 use crate::analysis::plan::side::Object;
 use crate::analysis::plan::{Severity, acl_sync};
+use crate::cluster::memory::minimum_usage;
 use crate::k8s::admission::{Admission, Pod, Violation};
 
 /// The most PVCs that are looked up by name for one claim template. The others count as new.

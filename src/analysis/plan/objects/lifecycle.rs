@@ -9,6 +9,7 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown
 use crate::analysis::plan::workload::scaling;
 use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, exposure, side, topics};
 use crate::diagnostic::msg;
+use crate::k8s::pruning;
 
 /// Returns true for a `PodMonitor`, `ServiceMonitor` or `PrometheusRule`, or a ConfigMap with a Grafana dashboard.
 pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
@@ -77,7 +78,8 @@ pub(super) fn assess_removed(
     transition: &Transition<'_>,
     collector: &mut EffectCollector,
 ) {
-    let is_kept_by_helm = old.value.annotation("helm.sh/resource-policy") == Some("keep");
+    let (policy, keep) = pruning::HELM_KEEP;
+    let is_kept_by_helm = old.value.annotation(policy) == Some(keep);
     let is_reported_as_broken = transition.broken_services.contains(&old.object.place.document);
     // `None` means that the removal has no effect of its own, so the object is only listed as orphaned.
     let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
@@ -98,10 +100,14 @@ pub(super) fn assess_removed(
     if let Some(verdict) = verdict {
         return collector.record(&old.object.label(), String::new(), verdict);
     }
-    let message = msg!(
-        "These objects are removed from the manifests. Helm deletes them, as do Argo CD and Flux with pruning; \
-         `kubectl apply` does not"
-    );
+    let message = if is_kept_by_helm {
+        msg!("These objects are removed from the manifests. Helm and `kubectl apply` do not delete them")
+    } else {
+        msg!(
+            "These objects are removed from the manifests. Helm deletes them, as do Argo CD and Flux with pruning; \
+             `kubectl apply` does not"
+        )
+    };
     collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
 }
 

@@ -206,7 +206,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "minReadySeconds"] if agent_switch::is_switched(context) && change.new == 10 => Verdict::Covered,
         ["spec", "minReadySeconds"] => harmless_if(change.is_increased(), "rollouts only become slower"),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] if change.new == "Delete" => harmful(
-            Severity::Behind,
+            Severity::Loss,
             msg!("From now on, scaling down or deleting this StatefulSet deletes PVCs and their data"),
         ),
         ["spec", "persistentVolumeClaimRetentionPolicy", _] => {

@@ -96,6 +96,7 @@ mod tls_switched;
 mod topics;
 mod traffic;
 mod two_groups;
+mod unpinned;
 mod upgrade;
 mod version_changed;
 pub mod workload;
@@ -235,6 +236,7 @@ pub const ALL: &[&Scenario] = &[
     &upgrade::WITH_COORDINATOR,
     &upgrade::BY_HELM,
     &upgrade::WITH_COORDINATOR_BY_HELM,
+    &unpinned::SCENARIO,
     &change::SCENARIO,
     &version_changed::VERSION_UPGRADE,
     &version_changed::VERSION_DOWNGRADE,
@@ -307,6 +309,7 @@ pub const ALL: &[&Scenario] = &[
     &tasks::SCENARIO,
     &gitops::lifecycle::ARGO_CD,
     &gitops::label_tracking::SCENARIO,
+    &gitops::unpinned::SCENARIO,
     &gitops::lifecycle::HELM_RELEASE,
     &gitops::lifecycle::KUSTOMIZATION,
     &doc_commands::README_SCENARIO,

@@ -10,17 +10,18 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::change::apply_under_load;
+use super::guide::GuideSession;
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::helm::CHART;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
 use crate::kubelet::pods::PodHandle;
-use crate::process::wait_for;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
-use crate::testbed::BROKERS_PER_GROUP;
+use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -58,6 +59,9 @@ pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
 const RELEASED_MANIFESTS_DIR: &str = "tests/e2e/released";
 const NAMESPACE: &str = "upgraded";
 
+/// The value that the changelog's upgrade steps add for a running cluster.
+pub(super) const PIN: &str = "protectClaims=false";
+
 /// The name of a manifest file in tests/e2e/released, and the `rmq render` arguments with which it was rendered.
 type ReleasedManifest = (&'static str, &'static [&'static str]);
 
@@ -84,7 +88,7 @@ fn run(
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     // Render the current manifests without applying them, because the old ones are installed first.
-    let release = Release::prepare(testbed, NAMESPACE, arguments, |_| Ok(()))?;
+    let release = Release::prepare(testbed, NAMESPACE, &[arguments, &["--set", PIN]].concat(), |_| Ok(()))?;
     let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
     match helm {
         Some(helm) => Assertion::Helm.label_error(install(helm, &release, &old))?,
@@ -117,8 +121,18 @@ pub(super) fn install(helm: &Helm, release: &Release, manifests: &str) -> Result
     helm.run(&["install", Release::DEFAULT_NAME, &chart.display().to_string(), "-n", &release.namespace]).map(drop)
 }
 
+/// Runs the changelog's command that keeps Helm from deleting the current jars.
+pub(super) fn keep_jars(testbed: &Arc<Testbed>, namespace: &str) -> Result<()> {
+    let changelog = fs::read_to_string(testbed.tools.project.join("CHANGELOG.md"))?;
+    let mut blocks = changelog.split("```").filter_map(|block| block.strip_prefix("sh\n"));
+    let command = blocks.find(|block| block.contains("resource-policy=keep")).context("no step for the jars")?;
+    let shell = GuideSession::open(testbed, "CHANGELOG.md")?.shell;
+    shell.run(&command.replace("-n mq", &format!("-n {namespace}")), EXIT_SUCCESS).map(drop)
+}
+
 /// Upgrades the Helm release to the current chart, and checks that Helm deletes `OLD_SCRIPTS_CONFIG_MAP`.
 fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
+    keep_jars(&release.testbed, NAMESPACE)?;
     let mut args = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
     args.extend(release.render_arguments().iter().map(String::as_str));
     helm.run_with_post_renderer(&args)?;

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 /// The standard Helm labels, which the chart adds to every object.
 const HELM_LABELS: [&str; 2] = ["app.kubernetes.io/managed-by", "helm.sh/chart"];
 
-/// The annotation that stops `helm uninstall` from deleting a `PersistentVolume` that a PVC still uses.
+/// The annotation that stops Helm from deleting a `PersistentVolume` or a jar that is still in use.
 const RESOURCE_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 /// Parses multi-document YAML into objects, skipping empty documents.
@@ -72,7 +72,7 @@ fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     Ok(named)
 }
 
-/// Fails unless the object has Helm's labels. Only a `PersistentVolume` may have the `keep` policy, and it must.
+/// Fails unless the object has Helm's labels. Exactly the volumes and the jars must have the `keep` policy.
 fn ensure_helm_metadata(object: &Value) -> Result<()> {
     let labels = &object["metadata"]["labels"];
     let [managed_by_label, chart_label] = HELM_LABELS;
@@ -80,8 +80,8 @@ fn ensure_helm_metadata(object: &Value) -> Result<()> {
     ensure!(labels[chart_label].is_string(), "the helm.sh/chart label is missing: {labels}");
     let policy = &object["metadata"]["annotations"][RESOURCE_POLICY_ANNOTATION];
     let is_volume = object["kind"] == "PersistentVolume";
-    let is_kept_on_uninstall = policy == "keep";
-    ensure!(is_kept_on_uninstall == is_volume, "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
+    let is_jar = object["metadata"]["annotations"]["rmq.dev/agent-sha256"].is_string();
+    ensure!((policy == "keep") == (is_volume || is_jar), "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
     Ok(())
 }
 

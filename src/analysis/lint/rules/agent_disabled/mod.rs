@@ -3,8 +3,8 @@
 use std::net::IpAddr;
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::memory_limit;
 use crate::cluster::Cluster;
+use crate::cluster::memory::memory_limit;
 use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
 use crate::k8s::size::MIB;
 use crate::values::Mode;

@@ -7,9 +7,9 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::Completeness;
 use crate::analysis::lint::shared::harmful_setting::{V5, version_may_be_at_least};
-use crate::analysis::lint::shared::memory::{expected_usage, memory_limit, minimum_usage};
 use crate::analysis::lint::shared::{BROKER_ROLES, per_pod_configs};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
+use crate::cluster::memory::{expected_usage, memory_limit, minimum_usage};
 use crate::cluster::model::{Container, Model};
 use crate::cluster::{Cluster, Metrics, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};

@@ -1,3 +1,5 @@
 namesrv:
   jvm:
     heap: 4Gi  # RMQ341
+  resources:
+    requests: {memory: 256Mi}

@@ -1,5 +1,3 @@
 namesrv:
   jvm:
     heap: 4Gi
-  resources:
-    requests: {memory: 5Gi}

@@ -4,7 +4,7 @@
 //! - Kubernetes documentation, "Node-pressure Eviction".
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{MIN_JVM_OVERHEAD_BYTES, expected_usage};
+use crate::cluster::memory::{MIN_JVM_OVERHEAD_BYTES, expected_usage};
 use crate::cluster::{Cluster, Process, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::k8s::size::format_size;
@@ -47,8 +47,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// The stricter check of `rmq lint --production`: the request must cover the heap and the JVM itself, also with the
-/// default requests, and also for RocketMQ Dashboard and the exporter. The findings have a path, but no location.
+/// The stricter check of `rmq lint --production`: the request must cover the heap and the JVM itself, also for
+/// RocketMQ Dashboard and the exporter. The findings have a path, but no location.
 pub(crate) fn check_for_production(process: &Process) -> Option<Diagnostic> {
     let resources = &process.memory.resources;
     let limit = resources.limits.get("memory").map(|limit| limit.units()).filter(|limit| *limit > 0);

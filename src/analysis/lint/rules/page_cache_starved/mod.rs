@@ -4,8 +4,8 @@
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
 use super::{ModelCheck, Rule};
-use crate::analysis::lint::shared::memory::{expected_usage, memory_limit};
 use crate::cluster::Role;
+use crate::cluster::memory::{expected_usage, memory_limit};
 use crate::cluster::model::Model;
 use crate::diagnostic::{Code, Diagnostics, msg};
 use crate::k8s::size::format_mebibytes;

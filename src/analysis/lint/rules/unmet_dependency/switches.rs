@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::CODE;
-use crate::analysis::lint::shared::memory::{expected_usage, memory_limit};
+use crate::cluster::memory::{expected_usage, memory_limit};
 use crate::cluster::{Cluster, ConfigEntry};
 use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::size::{MIB, format_mebibytes};

@@ -23,7 +23,7 @@ pub const UPGRADED: Scenario = Scenario {
         let old = std::fs::read_to_string(harness.testbed.tools.project.join("tests/e2e/released/acl.yaml"))?;
         let old = Release::from_objects(&harness.testbed, NAMESPACE, parse_objects(&harness.testbed, NAMESPACE, &old)?);
         Assertion::ApiServer.label_error(old.apply(&old.objects))?;
-        roll_out(&old, &release, &["version=5.5.0"], measured)?;
+        roll_out(&old, &release, &[crate::scenario::upgrade::PIN], measured)?;
         harness.delete_release(&release)
     },
 };

@@ -79,7 +79,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements, version: &str, helm: 
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     let (version, topics) = (format!("version={version}"), format!("topics={}", revoked::topics()));
-    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", &version, "--set-json", &topics];
+    let arguments =
+        ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", &version, "--set-json", &topics, "--set", upgrade::PIN];
     let installer = &Installer { release: Release::prepare(testbed, NAMESPACE, &arguments, |_| Ok(()))?, helm };
     let release = &installer.release;
     add_password_secrets(release)?;

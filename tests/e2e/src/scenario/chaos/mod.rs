@@ -108,6 +108,9 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     if profile.is_secured {
         arguments.extend(["--set", "acl.enabled=true,broker.rollout.forward=true"]);
     }
+    if profile.released.is_some() {
+        arguments.extend(["--set", super::upgrade::PIN]);
+    }
     if !profile.settings.is_empty() {
         arguments.extend(["--set", profile.settings]);
     }

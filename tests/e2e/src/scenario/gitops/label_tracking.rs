@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 
 use super::argo_cd::ArgoCd;
-use super::lifecycle::{VOLUME_GUIDE, expansion_commands, small_values, with_larger_volumes};
+use super::lifecycle::{UNPROTECTED, VOLUME_GUIDE, expansion_commands, small_values, with_larger_volumes};
 use super::repository::{Build, Format, Repository};
 use super::{Deployer, PAGE, objects};
 use crate::process::EXIT_SUCCESS;
@@ -104,11 +104,11 @@ fn remove_unprotected_group(repository: &Repository, argo_cd: &ArgoCd, values: &
     objects::ensure_claims(guide.shell.testbed, &claims)
 }
 
-/// Installs the cluster again with `protectClaims`, which must protect the second group's new PVC.
+/// Installs the cluster again with the default `protectClaims`, which must protect the second group's new PVC.
 fn check_protected_templates(repository: &Repository, argo_cd: &ArgoCd, values: &str) -> Result<()> {
     log_progress("the cluster is installed with protectClaims");
     let testbed = repository.guide.shell.testbed;
-    let values = format!("protectClaims: true\n{values}");
+    let values = values.replace(UNPROTECTED, "");
     repository.push(&values, Build::Current)?;
     argo_cd.install()?;
     argo_cd.await_synced()?;

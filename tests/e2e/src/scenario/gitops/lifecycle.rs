@@ -51,6 +51,9 @@ pub const KUSTOMIZATION: Scenario = Scenario {
 pub(super) const VOLUME_GUIDE: &str = "docs/guides/grow-volume.md";
 const GROUPS_GUIDE: &str = "docs/guides/groups.md";
 
+/// The line that the changelog adds to the values of a cluster that runs without `protectClaims`.
+pub(super) const UNPROTECTED: &str = "protectClaims: false\n";
+
 const BAD_OPTION: &str = "-XX:+NoSuchOption";
 
 fn run_argo_cd(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -78,11 +81,11 @@ fn run_flux(harness: &mut Harness, measured: &mut Measurements, format: Format) 
     harness.testbed.delete_namespaces()
 }
 
-/// Returns the values of a small cluster. The testbed cannot run RocketMQ Dashboard.
+/// Returns the values of a small cluster without `protectClaims`. The testbed cannot run RocketMQ Dashboard.
 pub(super) fn small_values(testbed: &Testbed, groups: u32) -> Result<String> {
     let small = fs::read_to_string(small_values_path(&testbed.tools))?;
     let sections = format!("\nconsole: {{enabled: false}}\ntopics: [{{name: orders}}]\nbroker:\n  groups: {groups}\n");
-    Ok(small.replacen("\nbroker:\n", &sections, 1))
+    Ok(small.replacen("\nbroker:\n", &sections, 1) + UNPROTECTED)
 }
 
 /// Adds the guide's larger volume size to these values.

@@ -6,6 +6,7 @@ pub(super) mod label_tracking;
 pub(super) mod lifecycle;
 mod objects;
 mod repository;
+pub(super) mod unpinned;
 
 use std::fs;
 use std::path::PathBuf;

@@ -66,6 +66,14 @@ impl<'a> Repository<'a> {
         Ok(release)
     }
 
+    /// Commits and pushes manifests that an earlier `rmq` has rendered.
+    pub(super) fn push_manifests(&self, manifests: &str) -> Result<()> {
+        let dir = self.guide.shell.dir.join("manifests");
+        fs::create_dir_all(&dir)?;
+        fs::write(dir.join("all.yaml"), manifests)?;
+        self.run("git add manifests && git commit -m RocketMQ && git push origin main").map(drop)
+    }
+
     pub(super) fn push_empty_commit(&self) -> Result<()> {
         self.run("git commit --allow-empty -m Nothing && git push origin main").map(drop)
     }

@@ -4,7 +4,10 @@
 
 pub mod boot;
 mod exported;
+mod jars;
 mod objects;
+
+use std::sync::Arc;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
@@ -54,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// The install, upgrade, rollback and uninstall test for one Helm version, in its own namespace.
 struct HelmTest<'a> {
-    testbed: &'a Testbed,
+    testbed: &'a Arc<Testbed>,
     helm: &'a Helm,
     namespace: &'a str,
 }
@@ -75,6 +78,7 @@ impl HelmTest<'_> {
         self.uninstall(&installed)?;
         self.check_release_size_warning()?;
         self.testbed.drain_namespace(self.namespace)?;
+        jars::check_kept_and_rolled_back(self.testbed, self.helm)?;
         Ok(without_renderer)
     }
 

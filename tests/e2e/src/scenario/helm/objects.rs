@@ -139,7 +139,7 @@ pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
     })
 }
 
-/// Waits until a release's objects are deleted, except for the brokers' PVCs, their volumes and the last test Job.
+/// Waits until a release's objects are deleted, except for the brokers' PVCs and volumes, the jars and the last test Job.
 pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let stateful_sets = objects.iter().filter(|object| object["kind"] == "StatefulSet");
     let with_pvcs = stateful_sets.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
@@ -149,6 +149,7 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         remaining = list_object_names(testbed, namespace)?;
         // Ignore the PVCs that an earlier check left behind when it uninstalled the second release.
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
+        remaining.retain(|name| !(name.starts_with("ConfigMap ") && name.contains("-agent-")));
         let is_broker_pvc = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_smoke_test = |name: &String| name.contains("-smoke-test");
         let kept_pvcs = remaining.iter().filter(|name| is_broker_pvc(name)).count();

@@ -1,6 +1,7 @@
 //! Memory requirements of JVMs.
 
-use crate::cluster::{Fact, Jvm, Resources};
+use super::{Fact, Jvm, Resources};
+use crate::k8s::size::MIB;
 
 /// Returns the memory limit in bytes, if there is one.
 pub(crate) fn memory_limit(resources: &Resources) -> Option<Fact<u64>> {
@@ -23,6 +24,16 @@ pub(crate) fn minimum_usage(jvm: &Jvm) -> u64 {
 pub(crate) fn expected_usage(jvm: &Jvm) -> u64 {
     let memory = heap_and_direct_bytes(jvm);
     memory.saturating_add((memory / 5).max(MIN_JVM_OVERHEAD_BYTES))
+}
+
+/// The least overhead that a default request covers. It exceeds the measurements of [`MIN_JVM_OVERHEAD_BYTES`].
+const REQUESTED_OVERHEAD_BYTES: u64 = 128 << 20;
+
+/// Returns the bytes to request for a JVM if the values set no request. A request must not exceed the limit.
+pub(super) fn default_request(jvm: &Jvm, resources: &Resources) -> u64 {
+    let needed = expected_usage(jvm).max(heap_and_direct_bytes(jvm).saturating_add(REQUESTED_OVERHEAD_BYTES));
+    let whole_mebibytes = needed.div_ceil(MIB).saturating_mul(MIB);
+    memory_limit(resources).map_or(whole_mebibytes, |limit| whole_mebibytes.min(limit.value))
 }
 
 fn heap_and_direct_bytes(jvm: &Jvm) -> u64 {
