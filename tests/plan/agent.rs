@@ -146,6 +146,14 @@ fn a_rebuild_names_its_survivor_and_its_removal_warns_of_old_volumes() {
 }
 
 #[test]
+fn a_new_group_with_a_rebuild_is_not_assessed() {
+    let new = render("broker: {groups: 2, rebuild: [{from: rocketmq-broker-g1-0, id: first}]}");
+    let assessment = assess(&render("{}"), &new);
+    let printed = plan_text(&assessment);
+    assert!(!assessment.not_assessed.is_empty() && printed.contains("has a restored store"), "{printed}");
+}
+
+#[test]
 fn moving_the_jars_into_the_image_and_upgrading_them_only_restarts() {
     let mounted = format!("{ALL_COMPONENTS_VALUES}acl: {{enabled: true, adminSecret: a, sync: update}}\n");
     let in_image = format!("{mounted}agent: {{inImage: true}}\nimage: {{tag: 5.5.0-rmq-1}}\n");

@@ -20,8 +20,8 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str]) -> Option<V
 
     let Some(survivor) = survivor(&pair.new) else {
         let reason = msg!(
-            "keep `broker.rebuild` until every old volume of this group is deleted, because a broker that returns \
-             with an old store can become a second master"
+            "keep `broker.rebuild` until every old volume of this group is replaced, because only the replication \
+             guard then keeps an old store from becoming a second master"
         );
         return survivor(&pair.old).map(|_| unknown(reason));
     };
@@ -32,6 +32,15 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str]) -> Option<V
     );
     let help = msg!("A rolling update cannot finish a rebuild: delete all Pods of the group at once");
     Some(Effect::new(Severity::Unread, message).help(help).with_guide("recover.md").into())
+}
+
+/// Returns `None` unless a new broker group has a rebuild.
+pub(super) fn assess_added_group(workload: &ObjectVersion<'_>) -> Option<Verdict> {
+    let survivor = survivor(workload)?;
+    Some(unknown(msg!(
+        "`broker.rebuild` holds this new group back unless the volume of `{}` has a restored store",
+        survivor
+    )))
 }
 
 fn survivor<'a>(workload: &'a ObjectVersion<'_>) -> Option<&'a str> {

@@ -9,9 +9,8 @@ use crate::analysis::discovery::volume::VolumeSource;
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::side::{Side, label};
-use crate::analysis::plan::topics;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, unknown};
-use crate::analysis::plan::{Effect, Severity};
+use crate::analysis::plan::{Effect, Severity, rebuild, topics};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::lists;
@@ -145,6 +144,9 @@ fn assess_added_pods(
     let joins_existing_groups = distinct_groups.all(|(_, group)| group.pods.iter().any(is_old_broker));
     if joins_existing_groups {
         return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
+    }
+    if let Some(verdict) = rebuild::assess_added_group(resource) {
+        return verdict;
     }
     if topics::has_fifo_topic(comparison) {
         let message = msg!(

@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 use super::accounts::{install_certificate, render_certificate};
 use super::authority::CertificateAuthority;
 use super::guide::{GuideSession, NAMESPACE};
-use super::harness::{Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, deployments, topics};
 use crate::manifest;
 use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::release::Release;
@@ -63,6 +63,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     old_traffic.record_fault("a certificate of another authority")?;
     runner.renew_certificate(&release, &new_ca)?;
     old_traffic.await_acknowledgements()?;
+    old_traffic.record_fault("every workload restarts without the old CA")?;
+    runner.guide.run_steps(&["new-authority", "bundle"])?;
+    old_traffic.await_acknowledgements()?;
     old_traffic.record_fault("another account and another administrator beside the old ones")?;
     runner.guide.run_steps(&["account"])?;
     let printed = runner.guide.step_output("administrator")?;
@@ -88,6 +91,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     });
     Assertion::Accounts.label_error(rejected)?;
     new_traffic.verify(measured)?;
+    runner.ensure_distrusted(&release, &old_ca)?;
     harness.delete_release(&release)
 }
 
@@ -161,5 +165,17 @@ impl GuideRunner<'_> {
         install_certificate(release, &data)?;
         let is_shown = || Ok(self.guide.step_output("dates")?.contains("Issuer: CN=successor").then_some(()));
         Assertion::Tls.label_error(wait_for("renewed certificate", TIMEOUT, is_shown))
+    }
+
+    /// Gives the servers a certificate from the CA named `company`, and fails unless the toolbox then rejects them.
+    fn ensure_distrusted(&self, release: &Release, authority: &CertificateAuthority) -> Result<()> {
+        let list = || deployments::toolbox_output(release, "sh mqadmin clusterList");
+        wait_for("the list of brokers", TIMEOUT, || Ok(list()?.contains(BROKER_GROUP).then_some(())))?;
+
+        install_certificate(release, &self.issue_certificate(release, authority)?)?;
+        let is_shown = || Ok(self.guide.step_output("dates")?.contains("Issuer: CN=company").then_some(()));
+        wait_for("old certificate", TIMEOUT, is_shown)?;
+        let is_rejected = || Ok((!list()?.contains(BROKER_GROUP)).then_some(()));
+        Assertion::Tls.label_error(wait_for("rejection of the old certificate", TIMEOUT, is_rejected))
     }
 }

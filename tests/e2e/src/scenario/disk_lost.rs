@@ -9,7 +9,6 @@ use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest::small_values_path;
-use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -42,7 +41,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
-    ensure_safe_to_replace(&guide.step_output("status")?)?;
+    let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
+    guide.ensure_refused(GUIDE_PATH, "replace", &[(FAILED_BROKER, &master.name)], "it is the master")?;
     // Step `replace` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
     guide.run_steps(&["replace", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
@@ -61,10 +61,4 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
-}
-
-/// Fails unless a report of `rmq status` tells the reader of a guide to go on, while one broker is down.
-pub(super) fn ensure_safe_to_replace(report: &str) -> Result<()> {
-    let is_safe = report.contains("2 of 3") && !report.contains("error[RMQ804]") && !report.contains("RMQ801]");
-    Assertion::Commands.check(is_safe, || report.to_owned())
 }

@@ -49,8 +49,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::ensure_no_restart(&release, &restart_counts)?;
     traffic.record_fault("each broker gets a new disk")?;
     for pod in release.pods("broker") {
-        let status = guide.run_edited(DISK_GUIDE_PATH, "status", &[])?;
-        Assertion::Commands.check(status.contains("3 of 3"), || status.clone())?;
+        if faults::await_master(&release, BROKER_GROUP)?.1.name == pod.name {
+            faults::stop_and_await_replacement(&release, &pod, measured)?;
+            faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        }
         guide.run_edited(DISK_GUIDE_PATH, "replace", &[("rocketmq-broker-1", &pod.name)])?;
         guide.run_edited(DISK_GUIDE_PATH, "over", &[])?;
     }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Result;
+use serde_json::Value;
 
 use super::kubectl_wrapper;
 use super::shell::Shell;
@@ -83,20 +84,41 @@ impl<'a> GuideSession<'a> {
 
     /// Runs a step of any page, after replacing the page's example names. Logs and returns its stdout.
     pub fn run_edited(&self, page: &'static str, step: &str, edits: &[(&str, &str)]) -> Result<String> {
-        self.install_kubectl_wrapper()?;
-        let mut commands = self.shell.read_code_block(page, &format!("step: {step}"))?;
-        for (example, actual) in edits {
-            commands = commands.replace(example, actual);
-        }
-
-        log_progress(&format!("step: {step}"));
-        let printed = self.shell.run_commands(page, &commands)?;
+        let printed = self.shell.run_commands(page, &self.prepare_step(page, step, edits)?)?;
         printed
             .lines()
             .filter(|line| !line.contains("serverside-applied"))
             .take(MAX_LOGGED_LINES)
             .for_each(log_progress);
         Ok(printed)
+    }
+
+    /// Pastes a step into a shell without `set -e`. Fails unless it prints `reason`, and deletes no PVC.
+    pub fn ensure_refused(&self, page: &str, step: &str, edits: &[(&str, &str)], reason: &str) -> Result<()> {
+        let claims = || -> Result<Vec<Value>> {
+            let mut claims = self.testbed.client().list("v1", "PersistentVolumeClaim", Some(NAMESPACE))?;
+            claims.retain(|claim| claim["metadata"]["deletionTimestamp"].is_null());
+            Ok(claims.iter().map(|claim| claim["metadata"]["uid"].clone()).collect())
+        };
+        let before = claims()?;
+        let commands = self.prepare_step(page, step, edits)?;
+        let output = self.shell.output(&format!("exec 2>&1\nPATH=$PWD:$PATH\n{commands}"))?;
+        let printed = String::from_utf8_lossy(&output.stdout);
+        printed.lines().for_each(log_progress);
+
+        let after = claims()?;
+        let is_refused = before.iter().all(|uid| after.contains(uid)) && !output.status.success();
+        Assertion::Commands.check(is_refused && printed.contains(reason), || format!("{commands}\n{printed}"))
+    }
+
+    fn prepare_step(&self, page: &str, step: &str, edits: &[(&str, &str)]) -> Result<String> {
+        self.install_kubectl_wrapper()?;
+        let mut commands = self.shell.read_code_block(page, &format!("step: {step}"))?;
+        for (example, actual) in edits {
+            commands = commands.replace(example, actual);
+        }
+        log_progress(&format!("step: {step}"));
+        Ok(commands)
     }
 
     /// Lets the steps use `kubectl exec` and `kubectl logs` on simulated nodes. Waits for the toolbox, if there is one.

@@ -52,7 +52,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault(&format!("{old_node} goes for good"))?;
     guide.run_steps(&["leave"])?;
     traffic.await_acknowledgements()?;
-    super::disk_lost::ensure_safe_to_replace(&guide.step_output("status")?)?;
     guide.run_steps(&["claims"])?;
     guide.write_values(&values.replace(old_node, spare_node_name))?;
     guide.run_steps(&["volumes", "whole"])?;

@@ -78,7 +78,10 @@ final class CoveredProgress implements Runnable {
             pollsUntilCapture = POLLS_PER_CAPTURE;
             captureCandidate();
         }
-        if (candidate != null && broker.getMessageStore().getMaxPhyOffset() >= requiredEnd) {
+        // The file is flushed, so a snapshot or a power loss must find the log that it stands for.
+        MessageStore store = broker.getMessageStore();
+        if (candidate != null
+                && Math.min(store.getMaxPhyOffset(), store.getFlushedWhere()) >= requiredEnd) {
             save(candidate, candidateTerm);
             candidate = null;
         }
@@ -163,11 +166,20 @@ final class CoveredProgress implements Runnable {
         }
 
         String[] parts = progress.split("\n", 3);
+        if (parts.length < 3 || !isWholeObject(parts[2])) {
+            System.out.println("rmq-agent: " + file + " is damaged, so all messages are repeated");
+            parts = new String[] {timers.progress().replaceAll(" .*", " 0"), "{}", "{}"};
+        }
         timers.rewind(parts[0]);
         int count = lowerOffsets(parts[1]);
         broker.getScheduleMessageService().decode(parts[2]);
         broker.getScheduleMessageService().persist();
         System.out.println("rmq-agent: consumer offsets lowered after the rebuild: " + count);
+    }
+
+    private static boolean isWholeObject(String json) {
+        return json.endsWith("}")
+                && json.replace("{", "").length() == json.replace("}", "").length();
     }
 
     /** An offset past the end of its queue would also make consumers skip new messages. */

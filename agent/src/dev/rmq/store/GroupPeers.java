@@ -9,22 +9,30 @@ import org.apache.rocketmq.remoting.protocol.body.BrokerReplicasInfo;
 import org.apache.rocketmq.remoting.protocol.body.EpochEntryCache;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /** Asks the controller and the other brokers of the group, before this broker registers. */
 final class GroupPeers implements PowerLossCheck.Peers, IdentityCheck.Owners {
     private static final int TIMEOUT_MS = 3000;
 
     private final BrokerController broker;
+    private final String name;
+
+    /** The group whose brokers' addresses are the records of {@link IdentityCheck}. */
+    private final String records;
 
     GroupPeers(BrokerController broker) {
         this.broker = broker;
+        name = broker.getBrokerConfig().getBrokerName();
+        records = name + "%rebuilds";
     }
 
     @Override
     public List<String> inSync(String controller) throws Exception {
-        BrokerReplicasInfo.ReplicasInfo group = group(controller);
+        BrokerReplicasInfo.ReplicasInfo group = groups(controller).get(name);
         if (group == null) {
             return Collections.emptyList();
         }
@@ -50,36 +58,63 @@ final class GroupPeers implements PowerLossCheck.Peers, IdentityCheck.Owners {
     }
 
     @Override
-    public String otherOwner(String controller) throws Exception {
-        BrokerReplicasInfo.ReplicasInfo group = group(controller);
-        if (group == null) {
-            return null;
-        }
-        ReplicasManager self = broker.getReplicasManager();
-        List<BrokerReplicasInfo.ReplicaIdentity> all = new ArrayList<>(group.getInSyncReplicas());
-        all.addAll(group.getNotInSyncReplicas());
-        for (BrokerReplicasInfo.ReplicaIdentity replica : all) {
-            // A stopped owner with another address can be this broker, before its address changed.
-            if (replica.getBrokerId().equals(self.getBrokerControllerId())
-                    && !replica.getBrokerAddress().equals(self.getBrokerAddress())
-                    && Boolean.TRUE.equals(replica.getAlive())) {
-                return replica.getBrokerAddress();
+    public IdentityCheck.View view(String controller) throws Exception {
+        Map<String, BrokerReplicasInfo.ReplicasInfo> groups = groups(controller);
+        IdentityCheck.View view = new IdentityCheck.View();
+        long latest = 0;
+        for (BrokerReplicasInfo.ReplicaIdentity entry : brokers(groups.get(records))) {
+            if (entry.getBrokerId() > latest) {
+                latest = entry.getBrokerId();
+                view.record = entry.getBrokerAddress();
             }
         }
-        return null;
+
+        BrokerReplicasInfo.ReplicasInfo group = groups.get(name);
+        view.knowsGroup = group != null;
+        view.hasElected = group != null && group.getMasterEpoch() > 0;
+        ReplicasManager self = broker.getReplicasManager();
+        for (BrokerReplicasInfo.ReplicaIdentity replica : brokers(group)) {
+            if (replica.getBrokerId().equals(self.getBrokerControllerId())) {
+                view.listsSelf = replica.getBrokerAddress().equals(self.getBrokerAddress());
+                // A stopped owner can be this broker, before its address changed.
+                if (!view.listsSelf && Boolean.TRUE.equals(replica.getAlive())) {
+                    view.otherOwner = replica.getBrokerAddress();
+                }
+            }
+        }
+        return view;
     }
 
-    /** Returns null if the controller does not know the group. */
-    private BrokerReplicasInfo.ReplicasInfo group(String controller) throws Exception {
-        String name = broker.getBrokerConfig().getBrokerName();
-        byte[] names = RemotingSerializable.encode(Collections.singletonList(name));
+    @Override
+    public void addFirstRecord(String controller, String record) throws Exception {
+        String cluster = broker.getBrokerConfig().getBrokerClusterName();
+        broker.getBrokerOuterAPI().applyBrokerId(cluster, records, 1L, record, controller);
+    }
+
+    @Override
+    public boolean hasEpochs() {
+        return !broker.getReplicasManager().getEpochEntries().isEmpty();
+    }
+
+    private static List<BrokerReplicasInfo.ReplicaIdentity> brokers(
+            BrokerReplicasInfo.ReplicasInfo group) {
+        List<BrokerReplicasInfo.ReplicaIdentity> all = new ArrayList<>();
+        if (group != null) {
+            all.addAll(group.getInSyncReplicas());
+            all.addAll(group.getNotInSyncReplicas());
+        }
+        return all;
+    }
+
+    /** Returns this group and its records, if the controller knows them. */
+    private Map<String, BrokerReplicasInfo.ReplicasInfo> groups(String controller)
+            throws Exception {
         return ask(
                         controller,
                         RequestCode.CONTROLLER_GET_SYNC_STATE_DATA,
-                        names,
+                        RemotingSerializable.encode(Arrays.asList(name, records)),
                         BrokerReplicasInfo.class)
-                .getReplicasInfoTable()
-                .get(name);
+                .getReplicasInfoTable();
     }
 
     private <T> T ask(String address, int code, byte[] body, Class<T> type) throws Exception {

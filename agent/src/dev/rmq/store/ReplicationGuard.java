@@ -74,7 +74,11 @@ final class ReplicationGuard {
             each.registerRPCHook(checkpoints);
         }
         broker.getBrokerOuterAPI().registerRPCHook(routes);
-        broker.getBrokerOuterAPI().registerRPCHook(new IdentityCheck(new GroupPeers(broker)));
+        broker.getBrokerOuterAPI()
+                .registerRPCHook(
+                        new IdentityCheck(
+                                store.getMessageStoreConfig().getStorePathRootDir(),
+                                new GroupPeers(broker)));
         broker.getBrokerOuterAPI().registerRPCHook(powerLoss);
         // A later hook replaces the topic of a delayed message.
         store.getPutMessageHookList().addAll(0, hooks);

@@ -20,6 +20,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.Arrays;
 import java.util.Random;
 
 /** In this model, progress N stands for writes up to the log offset N. */
@@ -30,6 +34,7 @@ public class CoveredProgressTest implements CoveredProgress.Replica {
     private BrokerController broker;
     private CoveredProgress progress;
     private long ownEnd;
+    private long flushLimit = Long.MAX_VALUE;
     private long masterEnd;
     private boolean isCopying;
 
@@ -44,6 +49,9 @@ public class CoveredProgressTest implements CoveredProgress.Replica {
                         (proxy, method, arguments) -> {
                             if (method.getReturnType() == MessageStoreConfig.class) {
                                 return config;
+                            }
+                            if (method.getName().equals("getFlushedWhere")) {
+                                return Math.min(ownEnd, flushLimit);
                             }
                             return method.getName().startsWith("getMax") ? ownEnd : 0L;
                         });
@@ -137,6 +145,35 @@ public class CoveredProgressTest implements CoveredProgress.Replica {
 
             long rewound = elect(true);
             assertTrue(rewound + " for " + ownEnd, rewound <= ownEnd && rewound >= ownEnd - 15);
+        }
+    }
+
+    @Test
+    public void progressWaitsUntilItsLogIsFlushed() {
+        ownEnd = 9;
+        flushLimit = 8;
+        copyProgress(9);
+        progress.poll();
+        progress.poll();
+        assertEquals(0, elect(true));
+    }
+
+    @Test
+    public void anEmptyOrTruncatedFileRepeatsEverything() throws Exception {
+        Path file = Paths.get(broker.getMessageStoreConfig().getStorePathRootDir(), "rmq-progress");
+        ownEnd = 9;
+        copyProgress(9);
+        progress.poll();
+        progress.poll();
+        byte[] whole = Files.readAllBytes(file);
+        for (int length = 0; length < whole.length; length++) {
+            copyProgress(9);
+            checkpoint.setMasterTimerQueueOffset(9);
+            Files.write(file, Arrays.copyOf(whole, length));
+            progress.onElected(true);
+            assertEquals(0, broker.getConsumerOffsetManager().queryOffset("g", "t", 0));
+            assertEquals(0, checkpoint.getMasterTimerQueueOffset());
+            assertTrue(broker.getScheduleMessageService().getOffsetTable().isEmpty());
         }
     }
 

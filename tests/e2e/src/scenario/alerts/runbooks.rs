@@ -27,7 +27,7 @@ use crate::scenario::accounts::TOPIC;
 use crate::scenario::guide::{GuideSession, NAMESPACE, values_arguments};
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use crate::scenario::traffic::Traffic;
-use crate::scenario::{disk_lost, faults, production, topics};
+use crate::scenario::{faults, production, topics};
 use crate::testbed::{BROKERS_PER_GROUP, NODES};
 
 const RUNBOOKS: &str = "docs/metrics.md";
@@ -189,7 +189,8 @@ impl OnCall<'_> {
         }
         self.watcher.await_firing(ONE_OF_EACH_ALERTS, measured)?;
         let report = self.read(RUNBOOKS, "RocketMQCopyMissing", &[], &first_replica)?;
-        disk_lost::ensure_safe_to_replace(&report)?;
+        let is_one_down = report.contains("2 of 3") && !report.contains("error[RMQ804]") && !report.contains("RMQ801]");
+        ensure!(is_one_down, "{report}");
         self.copy_store(&second_replica)?;
 
         log_progress("the second replica is down");
@@ -217,8 +218,8 @@ impl OnCall<'_> {
             pod.allow_restart();
         }
         faults::await_master(self.release, BROKER_GROUP)?;
-        self.read(RECOVER, "status", &[], "warning[RMQ804]")?;
-        self.guide.run_edited(RECOVER, "controller", &[("rocketmq-controller-1", &controllers[0].name)])?;
+        let edits = [("rocketmq-controller-1", controllers[0].name.as_str()), ("rocketmq-broker-0", &master)];
+        self.guide.run_edited(RECOVER, "controller", &edits)?;
         for replica in [&first_replica, &second_replica] {
             self.guide.run_edited(RUNBOOKS, "RocketMQCopyMissing 2", &[("POD", replica)])?;
         }
@@ -234,7 +235,8 @@ impl OnCall<'_> {
     fn copy_store(&self, pod: &str) -> Result<()> {
         self.guide.run_edited(RECOVER, "copy", &[("rocketmq-broker-1", pod)])?;
         let files = self.guide.shell.run(&format!("tar -tf {pod}.tar"), EXIT_SUCCESS)?;
-        ensure!(files.contains("commitlog/0") && files.contains("brokerIdentity"), "the archive has {files}");
+        let is_progress_first = files.find("rmq-progress").is_some_and(|at| Some(at) < files.find("commitlog/0"));
+        ensure!(is_progress_first && files.contains("brokerIdentity"), "the archive has {files}");
         Ok(())
     }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Result, ensure};
 
-use super::{JAVA, Recovery, TIMEOUT, broker, ensure_stored, now_ms, stored_numbers};
+use super::{AHEAD, JAVA, Recovery, TIMEOUT, broker, ensure_stored, now_ms, stored_numbers};
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -24,7 +24,7 @@ use crate::tools::Tool;
 pub const SCENARIO: Scenario = Scenario {
     name: "rebuilt-behind",
     description: "docs/guides/recover.md on 5.5.1: one of two groups loses its in-sync brokers; only unreplicated \
-            messages are lost, and the other group is unaffected",
+            messages are lost, stores that are ahead are kept, and the other group is unaffected",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RocketMq("5.5.1")],
     run: |harness, measured| {
@@ -93,7 +93,7 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 fn rebuild(recovery: &Recovery, survivor: &str, lost: &[String]) -> Result<()> {
-    let status = recovery.step("status", &[])?;
+    let status = recovery.guide.shell.run_commands(super::PAGE, "rmq status --live -n mq\n")?;
     ensure!(status.contains("error[RMQ801]") && status.contains("recover.md"), "{status}");
     let summaries = recovery.step("inspect", &[])?;
     let is_described = summaries.contains(&format!("{survivor}: last epoch 1,"));
@@ -104,8 +104,17 @@ fn rebuild(recovery: &Recovery, survivor: &str, lost: &[String]) -> Result<()> {
     ensure!(printed.contains("success"), "{printed}");
     recovery.step("stop", &[])?;
     recovery.await_rebuild(survivor, "behind", &[])?;
+
+    log_progress("the lost stores are back, and show that the survivor was the wrong choice");
+    // The new Pod does not know what the survivor held before the rebuild.
+    let pod = recovery.release.pod(survivor)?;
+    pod.keep_down()?;
+    recovery.release.testbed.client().delete(&pod.object_reference(), &serde_json::json!({}))?;
+    recovery.await_ready(survivor)?;
     for name in lost {
-        recovery.step("replace", &[("rocketmq-broker-0", name)])?;
+        recovery.await_verdict(name, AHEAD)?;
+        recovery.ensure_kept(name, survivor, [AHEAD, "has never joined"])?;
+        recovery.set_aside(name)?;
         recovery.await_ready(name)?;
     }
     faults::await_healthy(&recovery.release, BROKER_GROUP, BROKERS_PER_GROUP)

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::{JAVA, PAGE, Recovery, TIMEOUT, ensure_stored, now_ms, store_of, stored_numbers};
+use super::{JAVA, PAGE, Recovery, TIMEOUT, ensure_stored, now_ms, store_of};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -31,11 +31,11 @@ const WORKLOAD: Workload = Workload(&[JAVA]);
 /// Two cores cannot start a second full cluster beside the first.
 const SMALLER: &str = "namesrv.replicas=1,proxy.enabled=false,toolbox.enabled=false";
 
-/// The guide promises the messages that were acknowledged this long before the snapshot.
-const PROMISED_MS: u64 = 30_000;
-
 /// A message that is acknowledged later than this before the snapshot is not due yet.
 const PENDING_MS: u64 = 4000;
+
+/// Offsets take up to 20 s to reach a replica's disk, and the survivor returns to those that its log covers.
+const REPEATED_MS: u64 = 60_000;
 
 pub(super) fn check(
     harness: &Harness,
@@ -55,15 +55,12 @@ pub(super) fn check(
     applications.await_acknowledgements(TIMEOUT)?;
 
     let reader = Traffic::connect_to_topic(&release, "normal", &recovery.client()?)?;
-    let promised_ms = 0..snapshot_ms - PROMISED_MS;
-    let count = ensure_stored(&reader, &mut original.history, WORKLOAD, &promised_ms)?;
-    log_note(measured, format!("after a failover, the clone holds all {count} messages from 30 s before the image"));
+    let count = ensure_stored(&reader, &mut original.history, WORKLOAD, &(0..snapshot_ms))?;
+    log_note(measured, format!("after a failover, the clone holds all {count} messages from before the image"));
     for topic in ["delayed", "timer"] {
-        let pending = original.history.acknowledged_numbers(topic, &(snapshot_ms - PENDING_MS..snapshot_ms))?;
-        let delivered = pending.intersection(&stored_numbers(&reader, topic)?).count();
-        let result = format!("the clone delivered {delivered} of {} pending {topic} messages", pending.len());
-        log_note(measured, result.clone());
-        Assertion::NothingLost.check(delivered > 0, || result)?;
+        let pending = original.history.acknowledged_numbers(topic, &(snapshot_ms - PENDING_MS..snapshot_ms))?.len();
+        Assertion::Coverage.check(pending > 0, || format!("no {topic} message was pending"))?;
+        log_note(measured, format!("these include {pending} pending {topic} messages"));
     }
 
     ensure_offsets_kept(&mut original.history, &mut applications.history, snapshot_ms)?;
@@ -138,9 +135,9 @@ fn ensure_isolated(clone: &Release, original: &Release) -> Result<()> {
     Assertion::NetworkPolicy.check(!clone.pod_logs("").contains(&suffix), || format!("the clone's logs name {suffix}"))
 }
 
-/// The clone's consumers must not start from the beginning. Offsets take up to 20 s to reach a replica's disk.
+/// The clone's consumers must not start from the beginning.
 fn ensure_offsets_kept(original: &mut History, clone: &mut History, snapshot_ms: u64) -> Result<()> {
-    let old = original.acknowledged_numbers("normal", &(0..snapshot_ms - 2 * PROMISED_MS))?;
+    let old = original.acknowledged_numbers("normal", &(0..snapshot_ms - REPEATED_MS))?;
     let repeated = old.intersection(&clone.consumed_numbers("normal")?).count();
     Assertion::ConsumerOffsetsKept.check(repeated == 0, || format!("the clone repeats {repeated} old messages"))
 }

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use serde_json::json;
 
 use super::accounts::{self, ORDERS_PASSWORD};
@@ -31,6 +31,11 @@ use crate::rocketmq::ledger::parse_read_messages;
 use crate::testbed::BROKERS_PER_GROUP;
 
 const PAGE: &str = "docs/guides/recover.md";
+const DISK_PAGE: &str = "docs/guides/disk.md";
+
+/// The Pod whose volume the guides replace.
+const EXAMPLE: &str = "rocketmq-broker-1";
+const AHEAD: &str = "this store is ahead of the master";
 const CREDENTIALS: [&str; 2] = ["orders", ORDERS_PASSWORD];
 const JAVA: Part =
     Part(Client::Java, &["normal", "ordered", "delayed", "timer", "transactional", "retried", "dead-lettered"]);
@@ -92,7 +97,7 @@ impl<'a> Recovery<'a> {
     /// Applies the guide's value for the first broker group.
     fn apply_value(&self, survivor: &str, id: &str) -> Result<()> {
         let value = self.guide.shell.read_code_block(PAGE, "step: value")?;
-        let value = value.replace("rocketmq-broker-2", survivor).replace("incident-42", id);
+        let value = value.replace("rocketmq-broker-0", survivor).replace("incident-42", id);
         fs::write(self.guide.shell.dir.join("rebuild.yaml"), value)?;
 
         let arguments = format!("{} -f rebuild.yaml", values_arguments(&self.release));
@@ -115,14 +120,41 @@ impl<'a> Recovery<'a> {
         Assertion::OneMaster.check(master.name == expected, || format!("{} is the master", master.name))
     }
 
-    /// Runs the guide's check, and gives a broker a new volume.
-    fn replace_volume(&self, survivor: &str, pod: &str) -> Result<()> {
-        let edits = [("rocketmq-broker-2", "SURVIVOR"), ("rocketmq-broker-0", pod), ("SURVIVOR", survivor)];
-        let printed = self.step("check", &edits)?;
-        for name in [survivor, pod] {
-            ensure!(printed.contains(&format!("{name}: last epoch")), "the check does not describe {name}: {printed}");
-        }
-        self.step("replace", &edits).map(drop)
+    /// Waits for the verdict on an old store, and gives its broker a new volume.
+    fn replace_volume(&self, pod: &str) -> Result<()> {
+        self.await_verdict(pod, "The master has all its messages")?;
+        self.step("replace", &[(EXAMPLE, pod)]).map(drop)
+    }
+
+    fn await_verdict(&self, pod: &str, verdict: &str) -> Result<()> {
+        let mut printed = String::new();
+        let result = wait_for(&format!("`{verdict}` for {pod}"), TIMEOUT, || {
+            std::thread::sleep(Duration::from_secs(2));
+            printed = self.step("check", &[("rocketmq-broker-{0..2}", pod)]).unwrap_or_default();
+            Ok(printed.contains(verdict).then_some(()))
+        });
+        result.context(printed)
+    }
+
+    /// Fails unless the deletion steps of both guides stop. `judge` is a running broker Pod.
+    fn ensure_kept(&self, pod: &str, judge: &str, [in_rebuild, in_disk]: [&str; 2]) -> Result<()> {
+        self.guide.ensure_refused(PAGE, "replace", &[(EXAMPLE, pod)], in_rebuild)?;
+        let exec = format!("exec {judge}");
+        self.guide.ensure_refused(DISK_PAGE, "replace", &[(EXAMPLE, pod), ("exec rocketmq-broker-0", &exec)], in_disk)
+    }
+
+    /// Gives a broker a new volume, and fails unless the old one remains despite the policy of a cloud disk.
+    fn set_aside(&self, pod: &str) -> Result<()> {
+        let client = self.release.testbed.client();
+        let claim = format!("/api/v1/namespaces/{NAMESPACE}/persistentvolumeclaims/store-{pod}");
+        let name = client.find(&claim)?.context("no PVC")?["spec"]["volumeName"].take();
+        let path = format!("/api/v1/persistentvolumes/{}", name.as_str().unwrap_or_default());
+        let volume = client.find(&path)?.context("no PV")?;
+        client.patch(&volume, "", &json!({"spec": {"persistentVolumeReclaimPolicy": "Delete"}}))?;
+
+        self.step("set-aside", &[(EXAMPLE, pod)])?;
+        let volume = client.find(&path)?.unwrap_or_default();
+        Assertion::NothingLost.check(volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain", || volume.to_string())
     }
 
     fn await_log(&self, pod: &str, text: &str) -> Result<()> {

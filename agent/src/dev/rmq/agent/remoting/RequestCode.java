@@ -11,6 +11,7 @@ public final class RequestCode {
     public static final int GET_BROKER_RUNTIME_INFO = 28;
     public static final int GET_MAX_OFFSET = 30;
     public static final int GET_MIN_OFFSET = 31;
+    public static final int VIEW_MESSAGE_BY_ID = 33;
     public static final int GET_ALL_CONSUMER_OFFSET = 43;
     public static final int PUT_KV_CONFIG = 100;
     public static final int GET_KV_CONFIG = 101;
@@ -24,6 +25,7 @@ public final class RequestCode {
     public static final int GET_ALL_TOPIC_LIST_FROM_NAMESERVER = 206;
     public static final int GET_CONSUME_STATS = 208;
     public static final int GET_KVLIST_BY_NAMESPACE = 219;
+    public static final int QUERY_CONSUME_QUEUE = 321;
     public static final int EXCHANGE_BROKER_HA_INFO = 906;
     public static final int GET_BROKER_HA_STATUS = 907;
     public static final int CONTROLLER_ELECT_MASTER = 1002;

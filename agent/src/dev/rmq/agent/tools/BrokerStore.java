@@ -48,7 +48,7 @@ final class BrokerStore {
         return Paths.get(config.getProperty(key, root.resolve(name).toString()).trim());
     }
 
-    /** Returns the record of the last rebuild that admitted this store, or an empty string. */
+    /** Returns the record under which this store joined its group, or an empty string. */
     String marker() throws IOException {
         return read(marker).trim();
     }
@@ -73,7 +73,7 @@ final class BrokerStore {
         return !hasAppliedForId() && read(epochs).isEmpty() && !hasMessages() && !end().isDamaged;
     }
 
-    private CommitLogEnd end() throws IOException {
+    CommitLogEnd end() throws IOException {
         if (end == null) {
             end = new CommitLogEnd(root.resolve("commitlog"));
         }

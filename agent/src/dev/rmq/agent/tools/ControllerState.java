@@ -1,6 +1,7 @@
 package dev.rmq.agent.tools;
 
 import dev.rmq.agent.ha.Group;
+import dev.rmq.agent.ha.Member;
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
@@ -20,11 +21,12 @@ import java.util.List;
 final class ControllerState {
     private final Context context;
     private final Group group;
-    private final String leader;
     private final Json state;
     private long recordCount;
 
-    /** The record of the latest rebuild, or an empty string. */
+    final String leader;
+
+    /** The record of the group's creation or of its latest rebuild, or an empty string. */
     String record = "";
 
     private ControllerState(Context context, Group group, String leader, Json table) {
@@ -86,6 +88,12 @@ final class ControllerState {
             }
         }
         return false;
+    }
+
+    /** Returns true if a store has registered with this member's address. */
+    boolean lists(Member member) {
+        return brokers(state).stream()
+                .anyMatch(broker -> broker.get("brokerAddress").text("").equals(member.advertised));
     }
 
     /** Adds a record, which needs a quorum. It must not contain a semicolon. */

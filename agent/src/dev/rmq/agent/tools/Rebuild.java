@@ -51,7 +51,7 @@ final class Rebuild {
         key = id + "@" + from + "@";
     }
 
-    /** Returns when the broker may start, and throws {@link Failure} if it must not. */
+    /** Returns when the broker may start. Until then, commands can run in this container. */
     void run() throws IOException {
         String printed = START;
         for (String obstacle = check(); !obstacle.equals(START); obstacle = check()) {
@@ -91,13 +91,13 @@ final class Rebuild {
 
     private String prepareSurvivor(ControllerState controllers) throws IOException {
         if (!store.hasMessages()) {
-            throw emptySurvivor();
+            return emptySurvivor();
         }
         if (store.marker().startsWith(key) && !store.brokerId().isEmpty()) {
-            throw refusal(
-                    "This store has completed rebuild %s, but the controllers do not know %s."
-                            + " Choose the survivor again, and give broker.rebuild a new id.",
-                    id, group.name);
+            return String.format(
+                    "this store has completed rebuild %s, but the controllers do not know %s."
+                            + " Choose the survivor again, and give broker.rebuild a new id. %s",
+                    id, group.name, GUIDE);
         }
         Registry registry = new Registry(context, group.nameServers, group.cluster);
         if (!registry.isKnown) {
@@ -144,7 +144,7 @@ final class Rebuild {
     private String checkWithoutRebuild(ControllerState controllers, boolean isSurvivor)
             throws IOException {
         if (isSurvivor && controllers.master().isEmpty() && !store.hasMessages()) {
-            throw emptySurvivor();
+            return emptySurvivor();
         }
         boolean isReplacement = store.isNew() && controllers.epoch() > 0;
         if (!isReplacement && !controllers.listsSelfAs(store.brokerId())) {
@@ -166,10 +166,16 @@ final class Rebuild {
             return survivorGoesFirst();
         }
         if (!store.isNew()) {
-            throw refusal(
-                    "%s holds a store that is not part of rebuild %s, so this broker must not"
-                            + " start. Check the rebuilt group, and then replace this volume.",
-                    volume, id);
+            String obstacle =
+                    new VolumeCheck(context, group, store).obstacle(controllers, group.self.pod);
+            return String.format(
+                    "%s holds a store that is not part of rebuild %s. %s. %s",
+                    volume,
+                    id,
+                    obstacle.isEmpty()
+                            ? "The master has all its messages, so replace this volume"
+                            : "Keep this volume: " + obstacle,
+                    GUIDE);
         }
 
         store.mark(controllers.record);
@@ -185,19 +191,13 @@ final class Rebuild {
         return "the controllers know " + group.name + ", but not this store. " + GUIDE;
     }
 
-    private Failure emptySurvivor() throws IOException {
-        return refusal(
+    private String emptySurvivor() {
+        return String.format(
                 "%s has no readable message, so %s cannot be the survivor. Name another Pod in"
-                        + " broker.rebuild.",
-                volume, from);
+                        + " broker.rebuild. %s",
+                volume, from, GUIDE);
     }
 
-    private Failure refusal(String format, Object... arguments) throws IOException {
-        printSummary();
-        return new Failure(String.format(format, arguments) + " This store is unchanged. " + GUIDE);
-    }
-
-    /** The {@code inspect} command cannot run in a Pod that this container holds back. */
     private void printSummary() throws IOException {
         if (!hasPrintedSummary) {
             hasPrintedSummary = true;

@@ -54,14 +54,18 @@ public final class Tools {
                                     Paths.get("/run/passwords"))
                             .run(Paths.get("/tmp/rmq-acl-sync"));
                 case "inspect":
-                    context.out.println(
-                            context.variable("POD_NAME")
-                                    + ": "
-                                    + new BrokerStore(new Pod("").config()).summary());
-                    return SUCCESS;
                 case "rebuild":
                     Pod pod = new Pod("");
-                    new Rebuild(context, pod.group(), new BrokerStore(pod.config())).run();
+                    BrokerStore store = new BrokerStore(pod.config());
+                    if (command.equals("rebuild")) {
+                        new Rebuild(context, pod.group(), store).run();
+                        return SUCCESS;
+                    }
+                    VolumeCheck check = new VolumeCheck(context, pod.group(), store);
+                    context.out.println(
+                            arguments.isEmpty()
+                                    ? check.summary()
+                                    : check.require(String.join(" ", arguments)));
                     return SUCCESS;
                 default:
                     context.err.println("Unknown command: " + command);

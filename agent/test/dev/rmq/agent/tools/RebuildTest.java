@@ -1,9 +1,13 @@
 package dev.rmq.agent.tools;
 
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_APPLY_BROKER_ID;
+import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_GET_METADATA_INFO;
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_GET_SYNC_STATE_DATA;
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_HA_STATUS;
+import static dev.rmq.agent.remoting.RequestCode.QUERY_CONSUME_QUEUE;
 import static dev.rmq.agent.remoting.RequestCode.TCP_PROBE;
+import static dev.rmq.agent.remoting.RequestCode.VIEW_MESSAGE_BY_ID;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -26,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +58,7 @@ public class RebuildTest {
 
     private enum Result {
         STARTS,
-        WAITS,
-        FAILS
+        WAITS
     }
 
     @Before
@@ -129,6 +133,11 @@ public class RebuildTest {
             boolean isLast = at == count * 100 - 100;
             file.putInt(at, 100).putInt(at + 4, 0xDAA320A7).putLong(at + 28, start + at);
             file.putInt(at + 36, isLast ? 16 : 0).putLong(at + (isLast ? 68 : 56), 86_400_000 + at);
+            file.putLong(at + 20, at / 100);
+        }
+        if (count > 0) {
+            // The topic follows an empty body, and so exceeds the size that the record states.
+            file.put(count * 100, (byte) 1).put(count * 100 + 1, (byte) 't');
         }
         Path directory = Files.createDirectories(store.resolve("commitlog"));
         Files.write(directory.resolve(String.format("%020d", start)), file.array());
@@ -156,32 +165,69 @@ public class RebuildTest {
         config.setProperty("brokerName", "b");
         config.setProperty("brokerIP1", "b-" + pod);
         config.setProperty("brokerIP2", "b-" + pod);
-        config.setProperty("controllerAddr", "follower:9878;leader:9878");
+        config.setProperty("controllerAddr", "c-0.h:9878;c-1.h:9878;leader:9878");
         config.setProperty("namesrvAddr", "names:9876");
         config.setProperty("storePathRootDir", stores[pod].toString());
         return config;
     }
 
-    /** Runs the init step. Unless it lets the broker start, it must not have changed the store. */
-    private Result init(int pod) throws IOException {
+    private Group group(int pod) {
         List<Member> members = new ArrayList<>();
         for (int each = 0; each < 3; each++) {
             members.add(Group.member("b-" + each, config(each)));
         }
+        return new Group("b-" + pod, config(pod), members);
+    }
+
+    /** Runs {@code inspect TARGET} in a Pod, and expects this text in its verdict. */
+    private void assertVerdict(int pod, String target, String text) throws IOException {
+        try {
+            message =
+                    new VolumeCheck(cluster.context(), group(pod), new BrokerStore(config(pod)))
+                            .require(target);
+        } catch (Failure failure) {
+            message = failure.getMessage();
+        }
+        assertTrue(message, message.contains(text));
+    }
+
+    /** Rebuilds from b-2, which then serves the last record of its log. */
+    private void electSurvivor() throws IOException {
+        init(2);
+        register(2);
+        byte[] log = Files.readAllBytes(stores[2].resolve(String.format("commitlog/%020d", 1000)));
+        cluster.respond("b-2:10911", GET_BROKER_HA_STATUS, "{\"master\":true}");
+        cluster.handle(
+                "b-2:10911",
+                QUERY_CONSUME_QUEUE,
+                request -> {
+                    assertEquals("t", request.fields.get("topic"));
+                    boolean exists = request.fields.get("index").equals("1");
+                    String body = exists ? "{\"queueData\":[{\"physicOffset\":1100}]}" : "";
+                    return FakeCluster.response(0, "{}", body);
+                });
+        cluster.handle(
+                "b-2:10911",
+                VIEW_MESSAGE_BY_ID,
+                request -> {
+                    assertEquals("1100", request.fields.get("offset"));
+                    return new Response(
+                            0, "", Json.parse("{}"), Arrays.copyOfRange(log, 100, 200), 0);
+                });
+    }
+
+    /** Runs the init step. Unless it lets the broker start, it must not have changed the store. */
+    private Result init(int pod) throws IOException {
         cluster.environment.put("RMQ_VOLUME", "PVC store-b-" + pod);
         cluster.limitSeconds = cluster.seconds() + 5;
         Map<String, String> before = files(stores[pod]);
-        Group group = new Group("b-" + pod, config(pod), members);
         Result result = Result.STARTS;
         try {
-            new Rebuild(cluster.context(), group, new BrokerStore(config(pod))).run();
+            new Rebuild(cluster.context(), group(pod), new BrokerStore(config(pod))).run();
             message = cluster.out();
         } catch (FakeCluster.StillWaiting e) {
             result = Result.WAITS;
             message = cluster.out();
-        } catch (Failure failure) {
-            result = Result.FAILS;
-            message = failure.getMessage();
         }
         assertTrue(message, result == Result.STARTS || before.equals(files(stores[pod])));
         return result;
@@ -251,7 +297,7 @@ public class RebuildTest {
     @Test
     public void anEmptySurvivorHoldsTheWholeGroupBack() throws IOException {
         stores[2] = folder.newFolder().toPath();
-        assertInit(2, Result.FAILS, "PVC store-b-2 has no readable message");
+        assertInit(2, Result.WAITS, "PVC store-b-2 has no readable message");
         assertInit(0, Result.WAITS, "b-2 must become master first");
     }
 
@@ -275,10 +321,10 @@ public class RebuildTest {
         init(2);
         register(2);
         assertInit(
-                0, Result.FAILS, "PVC store-b-0 holds a store that is not part of rebuild first");
+                0, Result.WAITS, "PVC store-b-0 holds a store that is not part of rebuild first");
 
         registered.clear();
-        assertInit(2, Result.FAILS, "a new id");
+        assertInit(2, Result.WAITS, "a new id");
     }
 
     @Test
@@ -287,6 +333,89 @@ public class RebuildTest {
         registered.add("b-0:10911");
         epoch = 1;
         assertInit(2, Result.WAITS, "but not this store");
+    }
+
+    @Test
+    public void anOldStoreIsReplaceableOnlyIfTheMasterHasItsNewestMessage() throws IOException {
+        assertVerdict(0, "b-0", "no master of b responds");
+        electSurvivor();
+        assertInit(0, Result.WAITS, "so replace this volume");
+        assertVerdict(0, "b-0", "can be replaced");
+        assertVerdict(2, "b-2", "it is the master");
+
+        writeLog(stores[1], 1000, 3);
+        assertInit(1, Result.WAITS, "Keep this volume: this store is ahead of the master b-2");
+
+        // Another history, with a message of the same size at the same offsets.
+        writeLog(stores[1], 1000, 2);
+        Path log = stores[1].resolve(String.format("commitlog/%020d", 1000));
+        Files.write(log, ByteBuffer.wrap(Files.readAllBytes(log)).putLong(168, 5).array());
+        assertVerdict(1, "b-1", "lacks its newest message");
+
+        write(stores[1], String.format("commitlog/%020d", 2000), "short");
+        assertVerdict(1, "b-1", "its log is damaged");
+        cluster.timeOut("b-2:10911", VIEW_MESSAGE_BY_ID);
+        assertVerdict(0, "b-0", "cannot be compared");
+        cluster.respond("b-2:10911", GET_BROKER_HA_STATUS, "{\"master\":false}");
+        assertVerdict(0, "b-0", "no master of b responds");
+        cluster.timeOut("leader:9878", CONTROLLER_GET_SYNC_STATE_DATA);
+        assertVerdict(0, "b-0", "no controller responds");
+    }
+
+    @Test
+    public void anotherPodsVolumeIsReplaceableOnlyIfItHasJoinedTheGroup() throws IOException {
+        electSurvivor();
+        assertVerdict(2, "b-0", "has never joined");
+        registered.add("b-0:10911");
+        assertVerdict(2, "b-0", "can be replaced");
+        writeLog(stores[0], 1000, 3);
+        write(stores[0], "brokerIdentity", "c#b#2");
+        assertVerdict(0, "b-0", "is ahead");
+        write(stores[0], "rmq-rebuild", records.get(0));
+        assertVerdict(0, "b-0", "can be replaced");
+        assertVerdict(0, "b-2", "it is the master");
+        assertVerdict(2, "b-g1-0", "neither a controller nor a broker of b");
+        assertVerdict(2, "", "neither a controller nor a broker of b");
+    }
+
+    @Test
+    public void aControllersVolumeIsReplaceableOnlyIfTheOthersHaveAQuorum() throws IOException {
+        Response follows = FakeCluster.response(0, "{\"controllerLeaderId\":\"n2\"}", "");
+        cluster.handle("leader:9878", CONTROLLER_GET_METADATA_INFO, request -> follows);
+        cluster.handle("c-0.h:9878", CONTROLLER_GET_METADATA_INFO, request -> follows);
+        cluster.respond("c-1.h:9878", CONTROLLER_GET_METADATA_INFO, "");
+        assertVerdict(0, "c-1", "can be replaced");
+        assertVerdict(0, "c-0", "no quorum");
+
+        cluster.handle("c-1.h:9878", CONTROLLER_GET_SYNC_STATE_DATA, request -> state());
+        assertVerdict(0, "c-1", "the leading controller");
+    }
+
+    /** Before the broker has an ID, the reset is repeated. Afterwards, the store is held. */
+    @Test
+    public void anEmptyOrTruncatedFileAdmitsNoStoreAndLosesNoCopy() throws IOException {
+        String copy = "rmq-before-rebuild-first/epochFileCheckpoint";
+        for (int length : new int[] {0, 4}) {
+            setUp();
+            Files.createDirectory(stores[2].resolve(copy).getParent());
+            write(stores[2], copy, OLD_EPOCHS.substring(0, length));
+            init(2);
+            assertEquals(OLD_EPOCHS, files(stores[2]).get(copy + ".2"));
+
+            write(stores[2], "rmq-rebuild", records.get(0).substring(0, length));
+            write(stores[2], "epochFileCheckpoint", "1\n0\n0-0\n".substring(0, length));
+            write(stores[2], "brokerIdentity", "c#b#1".substring(0, length));
+            assertEquals(Result.STARTS, init(2));
+            Map<String, String> after = files(stores[2]);
+            assertEquals(records.get(1) + "\n", after.get("rmq-rebuild"));
+            assertEquals("1\n0\n0-0\n", after.get("epochFileCheckpoint"));
+            assertFalse(after.containsKey("brokerIdentity"));
+
+            register(2);
+            write(stores[0], "rmq-rebuild", records.get(1).substring(0, length));
+            write(stores[0], "brokerIdentity", "c#b#1".substring(0, length));
+            assertInit(0, Result.WAITS, "not part of rebuild first");
+        }
     }
 
     /** A directory in the place of a temporary file interrupts the step just before that write. */
