@@ -59,7 +59,9 @@ impl Cluster {
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some() || self.acl_sync().is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
-            Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
+            Role::NameServer => self.has_embedded_controllers(),
+            Role::Controller => self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some()),
+            Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
     }
 

@@ -91,6 +91,7 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
         Role::Broker if cluster.has_broker_agent() => "broker",
         Role::Broker if cluster.loads_agent_in_brokers() => "classes",
         Role::Proxy if cluster.has_agent() => "proxy",
+        Role::NameServer | Role::Controller if cluster.mounts_agent(role) => "controller",
         _ => return None,
     };
     let forward = if role == Role::Broker && cluster.forwards() { ",forward" } else { "" };

@@ -59,6 +59,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 ///
 /// - The proxy advertises the port that the client connected to. Access through a node port requires this.
 /// - The proxy refreshes routes every 3 s instead of every 20 s, to find the new master sooner after a failover.
+/// - A push consumer's messages are invisible for 30 s instead of 60 s, unless the proxy renews them. An ordered queue
+///   delivers nothing for that long after a broker's response is lost.
 /// - The proxy shuts down gRPC after 3 s instead of 30 s. While a terminating proxy keeps its clients' telemetry
 ///   streams open, other proxies reject those clients as unknown.
 fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
@@ -66,6 +68,7 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
         "rocketMQClusterName": cluster.cluster_name,
         "namesrvAddr": &*cluster.name_servers.address_list,
         "proxyMode": "CLUSTER",
+        "defaultInvisibleTimeMills": 30_000,
         "grpcServerPort": ports::PROXY_GRPC,
         "grpcShutdownTimeSeconds": 3,
         "useEndpointPortFromRequest": true,

@@ -2,8 +2,6 @@ package dev.rmq.agent;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Matcher;
@@ -17,8 +15,8 @@ import java.util.regex.Pattern;
  * and stop replicating.
  */
 final class EpochFile {
-    private static final Pattern LAST_ENTRY =
-            Pattern.compile("(?:^|\n)(\\d{1,18})-(\\d{1,18})\\s*$");
+    /** Without its line break, an entry can be truncated. */
+    private static final Pattern LAST_ENTRY = Pattern.compile("\n(\\d{1,18})-(\\d{1,18})\n\\z");
 
     /** The last epoch in the file, or 0. */
     long lastEpoch;
@@ -33,8 +31,8 @@ final class EpochFile {
 
     /** Returns true if it restored the file. */
     boolean check() throws IOException {
-        byte[] current = read(file);
-        byte[] saved = read(backup);
+        byte[] current = DurableFiles.read(file);
+        byte[] saved = DurableFiles.read(backup);
         Matcher now = LAST_ENTRY.matcher(new String(current, StandardCharsets.UTF_8));
         Matcher before = LAST_ENTRY.matcher(new String(saved, StandardCharsets.UTF_8));
         if (!now.find()) {
@@ -44,20 +42,12 @@ final class EpochFile {
         if (before.find()
                 && before.group(1).equals(now.group(1))
                 && Long.parseLong(before.group(2)) < Long.parseLong(now.group(2))) {
-            Pod.replace(file, saved);
+            DurableFiles.write(file, saved);
             return true;
         }
         if (!Arrays.equals(current, saved)) {
-            Pod.replace(backup, current);
+            DurableFiles.write(backup, current);
         }
         return false;
-    }
-
-    private static byte[] read(Path path) throws IOException {
-        try {
-            return Files.readAllBytes(path);
-        } catch (NoSuchFileException e) {
-            return new byte[0];
-        }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Random;
 
 /**
  * The entry point inside a server's JVM: {@code
- * -javaagent:rmq-agent.jar=broker[,election][,forward]} or {@code =proxy}.
+ * -javaagent:rmq-agent.jar=broker[,election][,forward]}, {@code =proxy} or {@code =controller}.
  *
  * <p>It starts daemon threads that use the server's port like any client. They link to no RocketMQ
  * class, and an error in them does not stop the server. The option also puts {@code
@@ -28,6 +28,10 @@ public final class JavaAgent {
         JsonLines.install();
         List<String> words = Arrays.asList(String.valueOf(options).split(","));
         Pod pod = new Pod("rmq-agent: ");
+        if (words.contains("controller")) {
+            Client.daemon(() -> flushRaftLog(pod)).start();
+            return;
+        }
         try {
             pod.clearState();
             Client client = Client.forPod();
@@ -41,6 +45,18 @@ public final class JavaAgent {
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             pod.log("cannot start, so this Pod will not become ready: " + e);
+        }
+    }
+
+    private static void flushRaftLog(Pod pod) {
+        try {
+            Launcher.loadWithServerClasses("dev.rmq.store.FlushedRaftLog")
+                    .getMethod("install")
+                    .invoke(null);
+            pod.log("the controller flushes its log before it acknowledges");
+        } catch (IOException | ReflectiveOperationException | LinkageError e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            pod.log("a power loss can lose the controller's latest decisions: " + cause);
         }
     }
 

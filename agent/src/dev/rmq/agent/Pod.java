@@ -111,16 +111,11 @@ public final class Pod {
 
     private void write(Path file, String line) {
         try {
-            replace(file, (line + "\n").getBytes(StandardCharsets.UTF_8));
+            Path temporary = Paths.get(file + ".new");
+            Files.write(temporary, (line + "\n").getBytes(StandardCharsets.UTF_8));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             log("cannot write " + file + ": " + e);
         }
-    }
-
-    /** Replaces a file atomically. */
-    static void replace(Path file, byte[] content) throws IOException {
-        Path temporary = Paths.get(file + ".new");
-        Files.write(temporary, content);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

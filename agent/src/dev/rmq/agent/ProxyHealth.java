@@ -81,7 +81,10 @@ final class ProxyHealth {
             isComplete = false;
         }
 
+        // The wrappers replace the stock object, so it is read first.
+        Object stock = null;
         try {
+            stock = new GrpcRequests().receiver();
             UnknownConsumers.install(pod);
             pod.log("gRPC consumers of other proxies are served");
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
@@ -93,6 +96,14 @@ final class ProxyHealth {
             LostReceipts.install();
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             pod.log("Python consumers may stall after a failed retry: " + e);
+            isComplete = false;
+        }
+
+        try {
+            LostResponses responses = LostResponses.install(stock);
+            Client.daemon(() -> responses.watch(pod)).start();
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            pod.log("ordered gRPC consumers may stall after a lost connection: " + e);
             isComplete = false;
         }
 

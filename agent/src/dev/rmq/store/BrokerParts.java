@@ -1,9 +1,11 @@
 package dev.rmq.store;
 
 import dev.rmq.agent.ha.Relay;
+import dev.rmq.agent.remoting.Client;
 import dev.rmq.forward.Forwarding;
 
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.io.IOException;
 
@@ -22,6 +24,24 @@ public final class BrokerParts {
         if (broker.getBrokerConfig().isEnableControllerMode()) {
             hasGuard = installGuard(broker);
             report(broker, hasGuard);
+        } else if (broker.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+                && !broker.getMessageStoreConfig().isEnableDLegerCommitLog()) {
+            try {
+                Client.daemon(new QueueSeeds(broker)).start();
+            } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+                reportMissing("the master's offsets of idle queues", e);
+            }
+        }
+        try {
+            // The guard has read the previous run's file by now.
+            StoreRepair.markRunning(broker.getMessageStoreConfig().getStorePathRootDir());
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("a flushed abort file", e);
+        }
+        try {
+            OffsetSyncErrors.install();
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the filter for a harmless error of replicas", e);
         }
         try {
             // A later hook replaces the topic of a delayed message.
@@ -62,7 +82,7 @@ public final class BrokerParts {
 
     private static boolean installGuard(BrokerController broker) {
         try {
-            ReplicationGuard.install(broker);
+            ReplicationGuard.install(broker, new QueueSeeds(broker));
             System.out.println("rmq-agent: the replication guard is active");
             return true;
         } catch (IOException | ReflectiveOperationException | LinkageError | RuntimeException e) {

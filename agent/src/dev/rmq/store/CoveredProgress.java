@@ -2,6 +2,8 @@ package dev.rmq.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rmq.agent.DurableFiles;
+
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.store.MessageStore;
@@ -150,8 +152,7 @@ final class CoveredProgress implements Runnable {
     }
 
     private static void write(Path target, String progress) throws IOException {
-        Path temporary = Files.write(Paths.get(target + ".next"), progress.getBytes(UTF_8));
-        DurableEpochFile.replace(target, temporary);
+        DurableFiles.write(target, progress.getBytes(UTF_8));
     }
 
     private void rewind() {

@@ -1,43 +1,59 @@
 package dev.rmq.store;
 
+import dev.rmq.agent.DurableFiles;
+
 import org.apache.rocketmq.common.utils.CheckpointFile;
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * Writes the broker's epoch file atomically, and flushes it.
+ * Writes the broker's epoch file and its backup atomically, and flushes them.
  *
- * <p>RocketMQ does neither. A power loss can leave the file empty, and the broker then exits at
- * every start.
+ * <p>RocketMQ does neither, and its backup lacks the latest epoch. It reads that backup if the file
+ * is damaged.
  */
 final class DurableEpochFile extends CheckpointFile<EpochEntry> {
     private final Path file;
-    private final Path temporary;
+    private final Path draft;
     private final CheckpointFile<EpochEntry> reader;
     private final CheckpointFile<EpochEntry> writer;
     private final Field ofCache = ReplicationGuard.field(EpochFileCache.class, "checkpoint");
 
     DurableEpochFile(String path) throws ReflectiveOperationException {
         super(path, null);
-        file = Paths.get(path).toAbsolutePath();
-        temporary = Paths.get(file + ".next");
+        file = Paths.get(path);
+        draft = Paths.get(path + ".draft");
         reader = stock(file);
-        writer = stock(temporary);
+        writer = stock(draft);
     }
 
     /** Returns RocketMQ's own reader and writer, whose format is not public. */
     @SuppressWarnings("unchecked")
     private CheckpointFile<EpochEntry> stock(Path path) throws IllegalAccessException {
         return (CheckpointFile<EpochEntry>) ofCache.get(new EpochFileCache(path.toString()));
+    }
+
+    /** Restores a damaged file or backup from the other. Must precede RocketMQ's first read. */
+    void repair() throws IOException, IllegalAccessException {
+        List<EpochEntry> entries;
+        try {
+            entries = reader.read();
+        } catch (NumberFormatException e) {
+            // RocketMQ falls back to the backup only for other kinds of damage.
+            entries = stock(Paths.get(getBackFilePath())).read();
+        }
+        if (entries.isEmpty() && Files.exists(file)) {
+            // RocketMQ would take the store for a new one, and keep messages of a former master.
+            throw new IOException(file + " is damaged, and has no backup");
+        }
+        write(entries);
     }
 
     void install(EpochFileCache cache) throws IllegalAccessException {
@@ -55,19 +71,9 @@ final class DurableEpochFile extends CheckpointFile<EpochEntry> {
             return;
         }
         writer.write(entries);
-        replace(file, temporary);
-    }
-
-    /** Moves a file into place, so that a power loss leaves its old or its new content. */
-    static void replace(Path file, Path temporary) throws IOException {
-        flush(temporary);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        flush(file.getParent());
-    }
-
-    private static void flush(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        byte[] content = Files.readAllBytes(draft);
+        Files.delete(draft);
+        DurableFiles.write(file, content);
+        DurableFiles.write(Paths.get(getBackFilePath()), content);
     }
 }

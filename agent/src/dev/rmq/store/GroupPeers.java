@@ -49,6 +49,13 @@ final class GroupPeers implements PowerLossCheck.Peers, IdentityCheck.Owners {
         return isInSync ? others : Collections.emptyList();
     }
 
+    @Override
+    public boolean isMaster(String controller) throws Exception {
+        BrokerReplicasInfo.ReplicasInfo group = groups(controller).get(name);
+        Long self = broker.getReplicasManager().getBrokerControllerId();
+        return group != null && self.equals(group.getMasterBrokerId());
+    }
+
     /** In-sync brokers agree on every acknowledged message, so the offsets are comparable. */
     @Override
     public boolean isAhead(String peer) throws Exception {

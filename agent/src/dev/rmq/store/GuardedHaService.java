@@ -47,7 +47,7 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
     /** Unlike the broker's role, this is set before a new master closes its old connections. */
     private volatile boolean acceptsReplicas;
 
-    GuardedHaService(BrokerController broker, DefaultMessageStore store)
+    GuardedHaService(BrokerController broker, DefaultMessageStore store, QueueSeeds seeds)
             throws ReflectiveOperationException {
         this.broker = broker;
         this.store = store;
@@ -61,7 +61,7 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
                         this::awaitReplication,
                         broker.getTimerCheckpoint(),
                         () -> broker.getTimerMessageStore().syncLastReadTimeMs());
-        MetadataCopy master = new MetadataCopy(broker);
+        MetadataCopy master = new MetadataCopy(broker, seeds);
         progress = new CoveredProgress(broker, timers, master);
         metadata =
                 new MetadataGate(
@@ -72,8 +72,9 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
 
     @Override
     public void init(DefaultMessageStore started) throws IOException {
-        super.init(started);
         try {
+            epochFile.repair();
+            super.init(started);
             epochFile.install((EpochFileCache) epochCache.get(this));
         } catch (IllegalAccessException e) {
             throw new IOException(e);

@@ -2,12 +2,12 @@ package dev.rmq.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rmq.agent.DurableFiles;
+
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.UUID;
@@ -96,23 +96,17 @@ final class IdentityCheck implements RPCHook {
             return "the survivor of a rebuild must become master first";
         }
 
-        String own =
-                Files.exists(marker) ? new String(Files.readAllBytes(marker), UTF_8).trim() : "";
+        String own = new String(DurableFiles.read(marker), UTF_8).trim();
         if (!own.equals(view.record)) {
             // A member has no marker if it joined without this check.
             if (!isNew && !(view.listsSelf && view.record.startsWith(own))) {
                 return "this store is not part of the group that the controllers know";
             }
-            mark(view.record);
+            DurableFiles.write(marker, (view.record + "\n").getBytes(UTF_8));
         }
         return view.otherOwner == null
                 ? null
                 : "this store's broker ID belongs to " + view.otherOwner;
-    }
-
-    private void mark(String record) throws IOException {
-        Path temporary = Files.write(Paths.get(marker + ".new"), (record + "\n").getBytes(UTF_8));
-        DurableEpochFile.replace(marker, temporary);
     }
 
     @Override

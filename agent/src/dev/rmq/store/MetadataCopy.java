@@ -22,9 +22,11 @@ final class MetadataCopy implements MetadataGate.Copy, CoveredProgress.Replica {
     private static final int TIMEOUT_MS = 10_000;
 
     private final BrokerController broker;
+    private final QueueSeeds seeds;
 
-    MetadataCopy(BrokerController broker) {
+    MetadataCopy(BrokerController broker, QueueSeeds seeds) {
         this.broker = broker;
+        this.seeds = seeds;
     }
 
     @Override
@@ -70,6 +72,7 @@ final class MetadataCopy implements MetadataGate.Copy, CoveredProgress.Replica {
         requireCopied(
                 "group", groups, broker.getSubscriptionGroupManager().getSubscriptionGroupTable());
         copyOffsets(master);
+        seeds.from(master);
         if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
             new UserCopy(broker).from(api, master);
         }

@@ -45,6 +45,12 @@ final class MetadataGate {
         staleAt = Long.MAX_VALUE;
     }
 
+    /** Makes another copy due. */
+    synchronized void expire() {
+        staleAt = Long.MIN_VALUE;
+        attemptedAt = Long.MIN_VALUE;
+    }
+
     synchronized void onDisconnected(long now) {
         staleAt = Math.min(staleAt, now + STALE_MS);
     }

@@ -23,14 +23,20 @@ final class PromptHaClient extends AutoSwitchHAClient {
     private static final int POLL_MS = 20;
 
     private final MessageStoreConfig config;
-    private final EpochFileCache epochs;
     private final MetadataGate metadata;
     private final DefaultMessageStore store;
     private final StoreRepair repair;
     private final Field lastWrite =
             ReplicationGuard.field(AutoSwitchHAClient.class, "lastWriteTimestamp");
     private final Field selector = ReplicationGuard.field(AutoSwitchHAClient.class, "selector");
+    private final ReplicaReports reports;
     private long endBeforeHandshake;
+
+    /** True until the metadata is copied after the log has begun, if this store had no log. */
+    private boolean isNewStore;
+
+    /** True from the handshake of an empty log until its first data. */
+    private boolean awaitsFirstData;
 
     private PromptHaClient(
             AutoSwitchHAService service,
@@ -42,8 +48,8 @@ final class PromptHaClient extends AutoSwitchHAClient {
         store = service.getDefaultMessageStore();
         config = store.getMessageStoreConfig();
         repair = new StoreRepair(store);
-        this.epochs = epochs;
         this.metadata = metadata;
+        reports = new ReplicaReports(store, this::mayConfirm);
     }
 
     /** After a failure, the service creates RocketMQ's own client. */
@@ -66,6 +72,9 @@ final class PromptHaClient extends AutoSwitchHAClient {
     @Override
     public boolean connectMaster() throws IOException {
         metadata.onDisconnected(now());
+        reports.install(this);
+        awaitsFirstData |= store.getMinPhyOffset() < 0;
+        isNewStore |= awaitsFirstData;
         long connectedAt = Long.MAX_VALUE;
         while (!isStopped()) {
             String haAddress = getHaMasterAddress();
@@ -84,12 +93,28 @@ final class PromptHaClient extends AutoSwitchHAClient {
         return false;
     }
 
+    /**
+     * Only the first data shows where a new log begins, and so which queues need a {@link
+     * QueueSeeds seed}. Returns false if the connection must be replaced.
+     */
+    private boolean mayConfirm() {
+        if (!isNewStore || store.getMinPhyOffset() < 0) {
+            return true;
+        }
+        if (awaitsFirstData && store.getMinPhyOffset() > 0) {
+            metadata.expire();
+        }
+        awaitsFirstData = false;
+        String haAddress = getHaMasterAddress();
+        isNewStore = haAddress == null || haAddress.isEmpty() || !awaitMetadata(haAddress, now());
+        return !isNewStore;
+    }
+
     /** Returns false if the connection must be replaced, which does not restart the wait. */
     private boolean awaitMetadata(String haAddress, long connectedAt) {
         // The master closes a connection that is silent for the whole interval.
         long reconnectAt = now() + config.getHaHousekeepingInterval() / 2;
-        while (!metadata.isOpen(
-                brokerAt(this, haAddress), epochs.getEntrySize() == 0, connectedAt, now())) {
+        while (!metadata.isOpen(brokerAt(this, haAddress), isNewStore, connectedAt, now())) {
             waitForRunning(POLL_MS);
             // The coordinator clears the address for a moment to wake this thread.
             String wanted = getHaMasterAddress();

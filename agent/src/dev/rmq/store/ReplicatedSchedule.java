@@ -1,8 +1,13 @@
 package dev.rmq.store;
 
+import dev.rmq.agent.DurableFiles;
+
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.schedule.ScheduleMessageService;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Paths;
 import java.util.concurrent.Callable;
 
 /**
@@ -28,6 +33,18 @@ final class ReplicatedSchedule extends ScheduleMessageService {
         getOffsetTable().clear();
         super.decode(progress);
         replicated = super.encode(true);
+    }
+
+    /** RocketMQ has just written the master's progress, and flushes neither it nor its backup. */
+    @Override
+    public boolean loadWhenSyncDelayOffset() {
+        try {
+            DurableFiles.flush(Paths.get(configFilePath() + ".bak"));
+            DurableFiles.flush(Paths.get(configFilePath()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return super.loadWhenSyncDelayOffset();
     }
 
     @Override

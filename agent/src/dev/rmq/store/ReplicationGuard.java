@@ -28,7 +28,8 @@ final class ReplicationGuard {
     private ReplicationGuard() {}
 
     /** Looks everything up first, so that an incompatible broker stays unchanged. */
-    static void install(BrokerController broker) throws IOException, ReflectiveOperationException {
+    static void install(BrokerController broker, QueueSeeds seeds)
+            throws IOException, ReflectiveOperationException {
         CommitLog log = broker.getMessageStore().getCommitLog();
         DefaultMessageStore store = (DefaultMessageStore) log.getMessageStore();
         if (store.getHaService().getClass() != AutoSwitchHAService.class
@@ -42,7 +43,7 @@ final class ReplicationGuard {
         Field ofReplicas = field(ReplicasManager.class, "haService");
         Field ofLog = field(CommitLog.class, "flushManager");
         Field ofSchedule = field(BrokerController.class, "scheduleMessageService");
-        GuardedHaService service = new GuardedHaService(broker, store);
+        GuardedHaService service = new GuardedHaService(broker, store, seeds);
         Object flush = failAfterDemotion(log.getFlushManager(), service);
         RouteKeeper routes = new RouteKeeper(broker, service);
         ReplicatedSchedule schedule = new ReplicatedSchedule(broker, service::awaitReplication);
@@ -63,6 +64,8 @@ final class ReplicationGuard {
                         service, () -> popBuffer.getBufferedCKSize() >= maxCheckpoints);
         List<PutMessageHook> hooks = backgroundWrites(broker, service);
         PowerLossCheck powerLoss = PowerLossCheck.of(broker);
+        DurableIdentity identity =
+                new DurableIdentity(store.getMessageStoreConfig().getStorePathBrokerIdentity());
         StoreRepair repair = new StoreRepair(store);
         repair.dropUnconfirmedEntries();
         repair.markQueuesUnflushed();
@@ -74,6 +77,7 @@ final class ReplicationGuard {
             each.registerRPCHook(checkpoints);
         }
         broker.getBrokerOuterAPI().registerRPCHook(routes);
+        broker.getBrokerOuterAPI().registerRPCHook(identity);
         broker.getBrokerOuterAPI()
                 .registerRPCHook(
                         new IdentityCheck(

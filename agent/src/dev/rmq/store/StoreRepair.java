@@ -1,5 +1,7 @@
 package dev.rmq.store;
 
+import dev.rmq.agent.DurableFiles;
+
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
@@ -16,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,11 @@ final class StoreRepair {
 
     StoreRepair(DefaultMessageStore store) throws NoSuchFieldException {
         this.store = store;
+    }
+
+    /** Without this file, RocketMQ would take a power loss for a clean stop. */
+    static void markRunning(String storeRoot) throws IOException {
+        DurableFiles.write(Paths.get(StorePathConfigHelper.getAbortFile(storeRoot)), new byte[0]);
     }
 
     /** Recovery counts what a killed broker left in the page cache as flushed. */
@@ -125,6 +133,18 @@ final class StoreRepair {
         }
     }
 
+    /** Makes {@code next} the queue's next offset, and erases the later entries on disk. */
+    void truncate(ConsumeQueue queue, long next) throws IOException, IllegalAccessException {
+        MappedFileQueue queueFiles = filesOf(queue);
+        cut(queueFiles, next);
+        eraseTail(queueFiles.getLastMappedFile(), 0);
+    }
+
+    private static void cut(MappedFileQueue queueFiles, long next) {
+        queueFiles.truncateDirtyFiles(next * ENTRY_BYTES);
+        queueFiles.setFlushedWhere(Math.min(queueFiles.getFlushedWhere(), next * ENTRY_BYTES));
+    }
+
     private static void eraseTail(MappedFile file, long end) throws IOException {
         ByteBuffer entries = file.sliceByteBuffer();
         int from = file.getWrotePosition();
@@ -168,8 +188,7 @@ final class StoreRepair {
                 queue.destroy();
                 return;
             }
-            queueFiles.truncateDirtyFiles(kept * ENTRY_BYTES);
-            queueFiles.setFlushedWhere(Math.min(queueFiles.getFlushedWhere(), kept * ENTRY_BYTES));
+            cut(queueFiles, kept);
         }
         queue.setMaxPhysicOffset(Math.min(queue.getMaxPhysicOffset(), end));
     }
@@ -188,7 +207,7 @@ final class StoreRepair {
                 && first.sliceByteBuffer().getInt((int) position + Long.BYTES) == Integer.MAX_VALUE;
     }
 
-    private MappedFileQueue filesOf(ConsumeQueue queue) throws IllegalAccessException {
+    MappedFileQueue filesOf(ConsumeQueue queue) throws IllegalAccessException {
         return (MappedFileQueue) files.get(queue);
     }
 

@@ -34,4 +34,16 @@ public class EpochFileTest {
         assertEquals("2\n78\n1-0\n4-700\n", new String(Files.readAllBytes(path), UTF_8));
         assertFalse(file.check());
     }
+
+    @Test
+    public void neverRestoresATruncatedBackup() throws IOException {
+        String whole = "2\n78\n1-0\n4-700\n";
+        Path root = store.getRoot().toPath();
+        Files.write(root.resolve("epochFileCheckpoint"), whole.getBytes(UTF_8));
+        for (int length = 0; length < whole.length(); length++) {
+            Files.write(root.resolve("beginnings"), whole.substring(0, length).getBytes(UTF_8));
+            assertFalse(new EpochFile(root).check());
+            assertEquals(whole, new String(Files.readAllBytes(root.resolve("beginnings")), UTF_8));
+        }
+    }
 }

@@ -1,7 +1,9 @@
 package dev.rmq.store;
 
+import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertThrows;
 
 import org.apache.rocketmq.remoting.protocol.EpochEntry;
 import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
@@ -9,8 +11,10 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 public class DurableEpochFileTest {
     @Rule public final TemporaryFolder store = new TemporaryFolder();
@@ -28,5 +32,26 @@ public class DurableEpochFileTest {
         EpochFileCache restarted = new EpochFileCache(file.toString());
         restarted.initCacheFromFile();
         assertEquals(500, restarted.getEntry(2).getStartOffset());
+    }
+
+    @Test
+    public void everyTruncationOfTheFileOrItsBackupIsRepaired() throws Exception {
+        Path file = store.getRoot().toPath().resolve("epochFileCheckpoint");
+        Path backup = file.resolveSibling("epochFileCheckpoint.bak");
+        DurableEpochFile epochs = new DurableEpochFile(file.toString());
+        epochs.write(Arrays.asList(new EpochEntry(1, 0), new EpochEntry(12, 500)));
+        byte[] whole = Files.readAllBytes(file);
+
+        for (int length = 0; length < whole.length; length++) {
+            for (Path damaged : Arrays.asList(file, backup)) {
+                Files.write(damaged, Arrays.copyOf(whole, length));
+                epochs.repair();
+                assertArrayEquals(whole, Files.readAllBytes(damaged));
+            }
+        }
+
+        Files.delete(backup);
+        Files.write(file, new byte[0]);
+        assertThrows(IOException.class, epochs::repair);
     }
 }

@@ -70,7 +70,7 @@ public class GuardedHaServiceTest {
 
         DefaultMessageStore store =
                 new DefaultMessageStore(config, null, null, settings, new ConcurrentHashMap<>());
-        GuardedHaService service = new GuardedHaService(broker, store);
+        GuardedHaService service = new GuardedHaService(broker, store, null);
         service.setLocalBrokerId(1L);
         return service;
     }

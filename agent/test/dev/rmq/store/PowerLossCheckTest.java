@@ -11,6 +11,7 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -22,12 +23,14 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
     /** Each in-sync peer's name is its state. Null if the controller does not respond. */
     private List<String> peers;
 
+    private boolean flushes;
+    private boolean isMaster;
     private long now;
     private Path abort;
 
     @Before
     public void crash() throws IOException {
-        assertTrue(registers(start("first boot"), "ahead"));
+        assertTrue(registers(start("first-boot"), "ahead"));
         abort = store.newFile("abort").toPath();
     }
 
@@ -40,6 +43,11 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
     }
 
     @Override
+    public boolean isMaster(String controller) {
+        return isMaster;
+    }
+
+    @Override
     public boolean isAhead(String broker) throws IOException {
         if (broker.equals("down")) {
             throw new IOException("no response");
@@ -48,7 +56,7 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
     }
 
     private PowerLossCheck start(String bootId) {
-        return new PowerLossCheck(store.getRoot().toPath(), bootId, this, () -> now);
+        return new PowerLossCheck(store.getRoot().toPath(), bootId, flushes, this, () -> now);
     }
 
     private boolean registers(PowerLossCheck check, String... inSync) {
@@ -65,23 +73,23 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
 
     @Test
     public void aKilledProcessLosesNothing() {
-        assertTrue(registers(start("first boot"), "ahead"));
+        assertTrue(registers(start("first-boot"), "ahead"));
     }
 
     @Test
     public void aCleanShutdownLosesNothing() throws IOException {
         Files.delete(abort);
-        assertTrue(registers(start("second boot"), "ahead"));
+        assertTrue(registers(start("second-boot"), "ahead"));
     }
 
     @Test
     public void afterAPowerLossNoInSyncBrokerMayHaveMore() {
-        PowerLossCheck check = start("second boot");
+        PowerLossCheck check = start("second-boot");
         assertFalse(registers(check, (String[]) null));
         assertFalse(registers(check, "equal", "ahead"));
         assertFalse(registers(check, "equal", "down"));
         assertTrue(registers(check, "equal", "equal"));
-        assertTrue(registers(start("second boot"), "ahead"));
+        assertTrue(registers(start("second-boot"), "ahead"));
     }
 
     @Test
@@ -92,14 +100,48 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
 
     @Test
     public void aCleanRestartDoesNotEndTheWait() throws IOException {
-        assertFalse(registers(start("second boot"), "ahead"));
+        assertFalse(registers(start("second-boot"), "ahead"));
         Files.delete(abort);
-        assertFalse(registers(start("second boot"), "ahead"));
+        assertFalse(registers(start("second-boot"), "ahead"));
+    }
+
+    @Test
+    public void aReplicaThatFlushedWaitsOnlyBrieflyAndOnlyForALongerLog() {
+        flushes = true;
+        assertFalse("the last run did not flush", registers(start("second-boot"), "down"));
+        assertTrue(registers(start("second-boot"), "equal"));
+
+        assertTrue(registers(start("third-boot"), "down", "down"));
+        PowerLossCheck check = start("fourth-boot");
+        assertFalse(registers(check, "down", "ahead"));
+        now += PowerLossCheck.PRECEDENCE_MS;
+        assertTrue(registers(check, "down", "ahead"));
+    }
+
+    @Test
+    public void aMasterThatFlushedStillWaitsForItsReplicas() {
+        flushes = true;
+        isMaster = true;
+        start("first-boot");
+        PowerLossCheck check = start("second-boot");
+        now += PowerLossCheck.PRECEDENCE_MS;
+        assertFalse(registers(check, "down", "equal"));
+        assertFalse(registers(check, "ahead"));
+    }
+
+    @Test
+    public void aTruncatedMarkerNeverSkipsTheCheck() throws IOException {
+        Path marker = abort.resolveSibling("rmq-boot-id");
+        Files.delete(abort);
+        for (String rest : Arrays.asList("", "unver", "unverified fl")) {
+            Files.write(marker, rest.getBytes(StandardCharsets.UTF_8));
+            assertFalse(rest, registers(start("second-boot"), "down"));
+        }
     }
 
     @Test
     public void onlyTheWaitForAnUnreachableBrokerEnds() {
-        PowerLossCheck check = start("second boot");
+        PowerLossCheck check = start("second-boot");
         now += PowerLossCheck.MAX_WAIT_MS;
         assertFalse(registers(check, "down", "ahead"));
         assertTrue(registers(check, "down", "equal"));

@@ -14,6 +14,7 @@ import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.CqUnit;
 import org.junit.After;
 import org.junit.Rule;
 import org.junit.Test;
@@ -22,6 +23,7 @@ import org.junit.rules.TemporaryFolder;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +35,13 @@ public class StoreRepairTest {
     @Rule public final TemporaryFolder root = new TemporaryFolder();
 
     private final List<MessageExt> log = new ArrayList<>();
+
+    /** The master's next offset of each queue, before the first message of the list. */
+    private final long[] firstOffsets = new long[QUEUES];
+
+    private long logStart;
     private DefaultMessageStore store;
+    private QueueOffsets offsets;
     private boolean repairs = true;
 
     @After
@@ -64,6 +72,73 @@ public class StoreRepairTest {
             confirm();
             assertEquals("round " + round, expectedQueues(), storedQueues());
         }
+    }
+
+    /** The last queue stays idle. A queue file has five entries, so some seeds fill their file. */
+    @Test(timeout = 300_000)
+    public void aLogThatLacksItsFirstFilesKeepsTheMastersOffsets() throws Exception {
+        Random random = new Random(2);
+        logStart = 3 << 20;
+        start();
+        replicate(0);
+        confirm();
+        for (int round = 0; round < 10; round++) {
+            firstOffsets[2] += 1 + random.nextInt(7);
+            assertTrue(offsets.seed("orders", 2, firstOffsets[2]));
+            assertFalse(offsets.seed("orders", 2, firstOffsets[2] - 1));
+            assertFalse("a queue with messages", offsets.seed("orders", 0, 1000));
+            if (random.nextBoolean()) {
+                // The topic is deleted and created again.
+                log.removeIf(message -> message.getQueueId() == 1);
+                firstOffsets[1] = 0;
+            }
+            replicate(1);
+            confirm();
+
+            replicate(2);
+            if (random.nextBoolean()) {
+                confirm();
+            } else {
+                restart();
+            }
+            truncate(log.size() - 1);
+            if (random.nextBoolean()) {
+                restart();
+            }
+            assertEquals("round " + round, expectedQueues(), storedQueues());
+        }
+
+        replicate(2);
+        confirm();
+        assertEquals(expectedQueues(), storedQueues());
+    }
+
+    @Test(timeout = 60_000)
+    public void aQueueFollowsAMasterWithLowerOffsets() throws Exception {
+        start();
+        for (int i = 0; i < 12; i++) {
+            replicate(0);
+        }
+        log.subList(3, log.size()).clear();
+        replicate(0);
+        confirm();
+
+        restart();
+
+        assertEquals(expectedQueues(), storedQueues());
+    }
+
+    @Test(timeout = 60_000)
+    public void rocketMqMisplacesTheMessagesOfARecreatedTopic() throws Exception {
+        repairs = false;
+        start();
+        replicate(0);
+        log.clear();
+        replicate(0);
+
+        confirm();
+
+        assertNotEquals(expectedQueues(), storedQueues());
     }
 
     @Test(timeout = 60_000)
@@ -157,6 +232,7 @@ public class StoreRepairTest {
             StoreRepair repair = new StoreRepair(store);
             repair.dropUnconfirmedEntries();
             repair.markQueuesUnflushed();
+            offsets = new QueueOffsets(store);
         }
         store.start();
     }
@@ -172,7 +248,7 @@ public class StoreRepairTest {
         message.setBody(new byte[0]);
         message.setQueueId(queueId);
         message.setQueueOffset(expectedQueues().get(queueId).size());
-        message.setCommitLogOffset(store.getMaxPhyOffset());
+        message.setCommitLogOffset(Math.max(logStart, store.getMaxPhyOffset()));
         message.setStoreTimestamp(System.currentTimeMillis());
         message.setBornHost(new InetSocketAddress("127.0.0.1", 1));
         message.setStoreHost(message.getBornHost());
@@ -201,7 +277,7 @@ public class StoreRepairTest {
     private List<List<Long>> expectedQueues() {
         List<List<Long>> queues = new ArrayList<>();
         for (int queueId = 0; queueId < QUEUES; queueId++) {
-            queues.add(new ArrayList<>());
+            queues.add(new ArrayList<>(Collections.nCopies((int) firstOffsets[queueId], null)));
         }
         for (MessageExt message : log) {
             queues.get(message.getQueueId()).add(message.getCommitLogOffset());
@@ -213,11 +289,12 @@ public class StoreRepairTest {
         List<List<Long>> queues = new ArrayList<>();
         for (int queueId = 0; queueId < QUEUES; queueId++) {
             ConsumeQueueInterface queue = store.findConsumeQueue("orders", queueId);
-            List<Long> offsets = new ArrayList<>();
+            List<Long> positions = new ArrayList<>();
             for (long index = 0; index < queue.getMaxOffsetInQueue(); index++) {
-                offsets.add(queue.get(index).getPos());
+                CqUnit entry = queue.get(index);
+                positions.add(entry == null ? null : entry.getPos());
             }
-            queues.add(offsets);
+            queues.add(positions);
         }
         return queues;
     }

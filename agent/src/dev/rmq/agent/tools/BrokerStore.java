@@ -2,13 +2,12 @@ package dev.rmq.agent.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rmq.agent.DurableFiles;
+
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -104,7 +103,7 @@ final class BrokerStore {
      */
     Path reset(String id) throws IOException {
         Path copies = Files.createDirectories(root.resolve("rmq-before-rebuild-" + id));
-        flush(root);
+        DurableFiles.flush(copies);
         // RocketMQ and the coordinator restore old epochs from these files.
         List<Path> epochBackups =
                 Arrays.asList(Paths.get(epochs + ".bak"), root.resolve("beginnings"));
@@ -113,7 +112,7 @@ final class BrokerStore {
         }
 
         keepCopy(epochs, copies);
-        write(epochs, FIRST_EPOCH.getBytes(UTF_8));
+        DurableFiles.write(epochs, FIRST_EPOCH.getBytes(UTF_8));
 
         remove(pendingIdentity, copies);
         remove(identity, copies);
@@ -122,13 +121,13 @@ final class BrokerStore {
     }
 
     void mark(String record) throws IOException {
-        write(marker, (record + "\n").getBytes(UTF_8));
+        DurableFiles.write(marker, (record + "\n").getBytes(UTF_8));
     }
 
     private static void remove(Path file, Path copies) throws IOException {
         keepCopy(file, copies);
         if (Files.deleteIfExists(file)) {
-            flush(file.getParent());
+            DurableFiles.flush(file.getParent());
         }
     }
 
@@ -145,28 +144,10 @@ final class BrokerStore {
             }
             copy = copies.resolve(file.getFileName() + "." + number);
         }
-        write(copy, content);
-    }
-
-    private static void write(Path file, byte[] content) throws IOException {
-        Path temporary = Paths.get(file + ".new");
-        Files.write(temporary, content);
-        flush(temporary);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        flush(file.getParent());
-    }
-
-    private static void flush(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        DurableFiles.write(copy, content);
     }
 
     private static String read(Path file) throws IOException {
-        try {
-            return new String(Files.readAllBytes(file), UTF_8);
-        } catch (NoSuchFileException e) {
-            return "";
-        }
+        return new String(DurableFiles.read(file), UTF_8);
     }
 }

@@ -1,0 +1,81 @@
+package dev.rmq.store;
+
+import dev.rmq.agent.DurableFiles;
+
+import io.openmessaging.storage.dledger.MemberState;
+import io.openmessaging.storage.dledger.store.file.DLedgerMmapFileStore;
+import io.openmessaging.storage.dledger.store.file.MmapFileList;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+
+/**
+ * Makes a controller flush each Raft entry, and its term, before it acknowledges the entry.
+ *
+ * <p>DLedger flushes entries in the background, and never flushes the term. After a power loss, the
+ * controllers could have forgotten an election, a broker's ID, or that a replica fell behind.
+ */
+public final class FlushedRaftLog extends MmapFileList {
+    private static final String FLUSH_THREAD = "DLedgerFlushDataService";
+    private static final int POLL_MS = 10;
+
+    private final Path term;
+
+    /** Takes over the files and positions of the stock list. */
+    private FlushedRaftLog(MmapFileList stock, Path term) throws IllegalAccessException {
+        super(null, 0);
+        this.term = term;
+        for (Field field : MmapFileList.class.getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                field.setAccessible(true);
+                field.set(this, field.get(stock));
+            }
+        }
+    }
+
+    /** Waits until the controller in this JVM has recovered its log, and replaces the file list. */
+    public static void install() throws InterruptedException, ReflectiveOperationException {
+        DLedgerMmapFileStore store = awaitStore();
+        MemberState member = store.getMemberState();
+        Path term = Paths.get(member.dLedgerConfig.getDefaultPath(), MemberState.TERM_PERSIST_FILE);
+        // Every append holds this lock.
+        synchronized (member) {
+            ReplicationGuard.field(DLedgerMmapFileStore.class, "dataFileList")
+                    .set(store, new FlushedRaftLog(store.getDataFileList(), term));
+        }
+    }
+
+    /** Only this thread refers to the store. It starts before the controller opens its port. */
+    private static DLedgerMmapFileStore awaitStore()
+            throws InterruptedException, ReflectiveOperationException {
+        while (true) {
+            Thread[] threads = new Thread[2 * Thread.activeCount()];
+            for (int i = Thread.enumerate(threads) - 1; i >= 0; i--) {
+                if (threads[i].getName().equals(FLUSH_THREAD)) {
+                    Field owner = ReplicationGuard.field(threads[i].getClass(), "this$0");
+                    return (DLedgerMmapFileStore) owner.get(threads[i]);
+                }
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** Recovery rebuilds the index from the entries. */
+    @Override
+    public long append(byte[] data, int from, int length, boolean usesBlank) {
+        try {
+            DurableFiles.flush(term);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        long position = super.append(data, from, length, usesBlank);
+        // Each call flushes one file, and an entry can begin the next one.
+        flush(0);
+        flush(0);
+        return position;
+    }
+}
