@@ -82,7 +82,8 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
             });
             let containers = [old?, new?];
             let is_script_migration = || replaces_script(containers, name, rest, change) && is_agent_toggled();
-            assess_option(pair, rest, change)
+            assess_controller_agent(containers, rest, change)
+                .or_else(|| assess_option(pair, rest, change))
                 .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
         _ => None,
@@ -188,6 +189,27 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
         let message =
             msg!("New Pods cannot start without this ConfigMap: apply the output of `rmq render --only agent` first");
         collector.record(&object, String::new(), harmful(Severity::Stop, message));
+    }
+}
+
+/// Assesses a container whose controller starts or stops loading the agent. `containers` is `[old, new]`.
+fn assess_controller_agent(containers: [&Value; 2], path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    let [was_loaded, is_loaded] = containers.map(|container| {
+        command_line(container).any(|word| agent::jvm_option(word).is_some() && word.ends_with("=controller"))
+    });
+    let has_option = |container| command_line(container).any(|word| agent::jvm_option(word).is_some());
+    match path {
+        _ if was_loaded == is_loaded || containers.into_iter().all(has_option) => None,
+        ["volumeMounts", directory] if directory.starts_with(AGENT_DIR) => {
+            (is_loaded == change.is_addition()).then_some(Verdict::Covered)
+        }
+        ["args", option] if agent::jvm_option(option).is_some() => Some(if is_loaded {
+            Verdict::Harmless("controllers flush each Raft entry before they acknowledge it")
+        } else {
+            let risk = msg!("a power loss can erase the controllers' latest elections");
+            harmful(Severity::Loss, msg!("Without the agent, {} (RMQ417)", risk))
+        }),
+        _ => None,
     }
 }
 

@@ -9,7 +9,7 @@ use super::network::{ConfigMapFile, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
-use super::{Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
+use super::{agent, Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -137,6 +137,6 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     ContainerSettings {
         ports: [port()].into_iter().chain(metrics).collect(),
         probes: Some((probe_handlers(ports::CONTROLLER.into()), &PROBE_TIMINGS)),
-        ..java::server_container(cluster, args, config, Env::pod_identity())
+        ..java::server_container(cluster, args, config, agent::with_log_format(cluster, Env::pod_identity()))
     }
 }

@@ -8,7 +8,7 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, ProbeTiming, ProbeTimings};
-use super::{Object, ObjectRenderer, controllers, disruption_budget, network, store, workload_object};
+use super::{agent, Object, ObjectRenderer, controllers, disruption_budget, network, store, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -152,8 +152,11 @@ fn store_context(cluster: &Cluster) -> minijinja::Value {
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     let args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
     let has_controller = embedded_controllers(cluster).is_some();
-    let (file, env) =
-        if has_controller { (POD_CONFIG_FILE, Env::pod_identity()) } else { (CONFIG_FILE, Env::default()) };
+    let (file, env) = if has_controller {
+        (POD_CONFIG_FILE, agent::with_log_format(cluster, Env::pod_identity()))
+    } else {
+        (CONFIG_FILE, Env::default())
+    };
     let config = format!("{CONFIG_DIR}/{file}");
     let port = u32::from(*cluster.name_servers.port);
     let metrics_port = if has_controller { BuiltinMetrics::for_controllers(cluster).port() } else { None };

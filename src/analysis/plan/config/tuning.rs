@@ -11,11 +11,13 @@ use crate::cluster::Role;
 use crate::diagnostic::msg;
 
 /// The values around each default for which the key changes only performance or timing.
-const SAFE_RANGES: [(&str, RangeInclusive<u64>); 17] = [
+const SAFE_RANGES: [(&str, RangeInclusive<u64>); 18] = [
     ("accessMessageInMemoryMaxRatio", 10..=60),
     // Clients send a heartbeat every 30 s, and one may fail.
     ("channelExpiredTimeout", 70_000..=120_000),
     ("cleanResourceInterval", 1000..=30_000),
+    // A proxy renews a push consumer's messages 10 s before they become visible again.
+    ("defaultInvisibleTimeMills", 30_000..=60_000),
     ("defaultQueryMaxNum", 1..=1024),
     ("diskMaxUsedSpaceRatio", 10..=95),
     ("flushConsumerOffsetInterval", 1000..=5000),

@@ -43,6 +43,7 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
     let mut risks = Vec::new();
     if *cluster.mode == Mode::Controller {
         risks.push(msg!("a failover can lose acknowledged messages and retries"));
+        risks.push(msg!("a power loss can erase the controllers' latest elections"));
         risks.push(msg!("gRPC consumers lose retries while too few replicas are in sync"));
         risks.push(msg!("restarts and node failures pause producers for longer"));
     }
