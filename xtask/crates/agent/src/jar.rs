@@ -5,8 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use crate::project::{self, ScratchDir};
-use crate::zip::Method;
-use crate::{compile, zip};
+use crate::{compile, pack, zip};
 
 /// Builds a jar and returns its bytes.
 type BuildJar = fn() -> Result<Vec<u8>>;
@@ -16,10 +15,9 @@ type BuildJar = fn() -> Result<Vec<u8>>;
 const JARS: [(&str, BuildJar); 3] =
     [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector), ("rmq-acl.jar", build_acl_provider)];
 
-/// The two entry classes, and the interface that their class loaders share. All others are in a nested jar.
+/// The two entry classes, and the interface that their class loaders share. All others are packed.
 const OUTER_CLASS_PATHS: [&str; 3] =
     ["dev/rmq/agent/Launcher.class", "dev/rmq/store/GuardLoader.class", "dev/rmq/agent/ha/Relay.class"];
-const NESTED_JAR_PATH: &str = "dev/rmq/agent/classes.jar";
 
 /// The file through which RocketMQ's `ServiceProvider` finds the replication guard.
 const GUARD_SERVICE_PATH: &str =
@@ -60,30 +58,32 @@ pub fn verify_committed_jars() -> Result<()> {
     Ok(())
 }
 
-/// Builds the agent's jar. The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
+/// Builds the agent's jar. Its ConfigMap must fit into the annotation of `kubectl apply`, which holds 256 KiB.
 fn build_agent() -> Result<Vec<u8>> {
     let mut entries = class_entries(compile::compile_agent_classes)?;
     entries.extend(class_entries(compile::compile_replication_guard_classes)?);
     entries.sort();
     entries.dedup();
 
-    let (entry_classes, nested): (Vec<_>, Vec<_>) =
+    let (entry_classes, others): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|(name, _)| OUTER_CLASS_PATHS.contains(&name.as_str()));
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
     outer.extend(entry_classes);
     outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
-    outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
-    zip::build_archive(&outer, Method::Deflated)
+    let packed = pack::pack(&others)?;
+    outer.push(("dev/rmq/agent/classes.strings".to_owned(), packed.strings));
+    outer.push(("dev/rmq/agent/classes.rest".to_owned(), packed.rest));
+    zip::build_archive(&outer)
 }
 
 fn build_collector() -> Result<Vec<u8>> {
     let mut entries = vec![manifest_entry(COLLECTOR_MANIFEST)];
     entries.extend(class_entries(compile::compile_collector_classes)?);
-    zip::build_archive(&entries, Method::Deflated)
+    zip::build_archive(&entries)
 }
 
 fn build_acl_provider() -> Result<Vec<u8>> {
-    zip::build_archive(&class_entries(compile::compile_acl_classes)?, Method::Deflated)
+    zip::build_archive(&class_entries(compile::compile_acl_classes)?)
 }
 
 /// Returns the path and contents of a jar manifest. It must be the first entry, or `JarInputStream` misses it.

@@ -7,6 +7,7 @@ mod format;
 mod jar;
 mod junit;
 mod lint;
+mod pack;
 mod project;
 mod tools;
 mod zip;

@@ -10,30 +10,19 @@ const DIRECTORY_END_SIGNATURE: &[u8] = b"PK\x05\x06";
 const ZIP_VERSION: u16 = 20;
 /// Bit 11 of the general purpose flags: file names are UTF-8.
 const UTF8_NAMES_FLAG: u16 = 1 << 11;
+const DEFLATE_METHOD: u16 = 8;
 /// The highest compression level of `miniz_oxide`.
 const BEST_COMPRESSION: u8 = 10;
 const FIXED_DOS_TIME: u16 = 0;
 /// 1980-02-01 in MS-DOS format. Java treats the earliest date, 1980-01-01, as a special value.
 const FIXED_DOS_DATE: u16 = (2 << 5) | 1;
 
-/// How entries are compressed. The values are those of the ZIP format.
-#[derive(Clone, Copy)]
-pub enum Method {
-    /// Uncompressed.
-    Stored = 0,
-    /// Each entry is compressed separately.
-    Deflated = 8,
-}
-
 /// Builds an archive from pairs of file name and contents. It has no directory entries or file attributes.
-pub fn build_archive(entries: &[(String, Vec<u8>)], method: Method) -> Result<Vec<u8>> {
+pub fn build_archive(entries: &[(String, Vec<u8>)]) -> Result<Vec<u8>> {
     let (mut archive, mut directory) = (Vec::new(), Vec::new());
     for (name, contents) in entries {
-        let compressed = match method {
-            Method::Stored => contents.clone(),
-            Method::Deflated => miniz_oxide::deflate::compress_to_vec(contents, BEST_COMPRESSION),
-        };
-        let header = common_header_fields(name, method, contents, &compressed)?;
+        let compressed = miniz_oxide::deflate::compress_to_vec(contents, BEST_COMPRESSION);
+        let header = common_header_fields(name, contents, &compressed)?;
         let offset = u32::try_from(archive.len())?.to_le_bytes();
         archive.extend([LOCAL_HEADER_SIGNATURE, &header, name.as_bytes(), &compressed].concat());
         // The zeros are the comment length, the disk number and the file attributes.
@@ -52,8 +41,8 @@ pub fn build_archive(entries: &[(String, Vec<u8>)], method: Method) -> Result<Ve
 }
 
 /// Returns the fields that the local header and the central directory both contain.
-fn common_header_fields(name: &str, method: Method, contents: &[u8], compressed: &[u8]) -> Result<Vec<u8>> {
-    let format_and_timestamp = [ZIP_VERSION, UTF8_NAMES_FLAG, method as u16, FIXED_DOS_TIME, FIXED_DOS_DATE];
+fn common_header_fields(name: &str, contents: &[u8], compressed: &[u8]) -> Result<Vec<u8>> {
+    let format_and_timestamp = [ZIP_VERSION, UTF8_NAMES_FLAG, DEFLATE_METHOD, FIXED_DOS_TIME, FIXED_DOS_DATE];
     let checksum_and_sizes = [crc32fast::hash(contents), compressed.len().try_into()?, contents.len().try_into()?];
     let name_and_extra_lengths = [u16::try_from(name.len())?, 0];
     let mut header = format_and_timestamp.map(u16::to_le_bytes).concat();

@@ -1,17 +1,19 @@
 package dev.rmq.agent;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 /**
- * The jar's entry point. It loads all other classes from the nested {@code classes.jar}.
+ * The jar's entry point. It unpacks all other classes, which xtask/crates/agent/src/pack.rs packs.
  *
- * <p>Classes that are compressed together are a third smaller, and every rendered manifest and the
- * web UI contain the jar. Only {@link #loadWithServerClasses} lets them see RocketMQ's classes.
+ * <p>Packed classes are much smaller, and every rendered manifest and the web UI contain the jar.
+ * Only {@link #loadWithServerClasses} lets them see RocketMQ's classes.
  */
 public final class Launcher extends ClassLoader {
     private final Map<String, byte[]> classes = new HashMap<>();
@@ -22,17 +24,43 @@ public final class Launcher extends ClassLoader {
 
     private Launcher(ClassLoader parent) throws IOException {
         super(parent);
-        byte[] buffer = new byte[8192];
-        try (ZipInputStream jar =
-                new ZipInputStream(Launcher.class.getResourceAsStream("classes.jar"))) {
-            for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
-                ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                for (int length = jar.read(buffer); length >= 0; length = jar.read(buffer)) {
-                    bytes.write(buffer, 0, length);
-                }
-                classes.put(entry.getName(), bytes.toByteArray());
+        try (DataInputStream index = open("classes.strings");
+                DataInputStream rest = open("classes.rest")) {
+            byte[][] strings = new byte[index.readUnsignedShort()][];
+            for (int i = 0; i < strings.length; i++) {
+                strings[i] = readBlock(index);
+            }
+            for (int remaining = index.readUnsignedShort(); remaining > 0; remaining--) {
+                String name =
+                        new String(strings[index.readUnsignedShort()], StandardCharsets.UTF_8);
+                classes.put(name, unpackClass(strings, index, rest));
             }
         }
+    }
+
+    private static byte[] unpackClass(byte[][] strings, DataInputStream index, DataInputStream rest)
+            throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream output = new DataOutputStream(bytes);
+        for (int remaining = index.readUnsignedShort(); remaining > 0; remaining--) {
+            byte[] string = strings[index.readUnsignedShort()];
+            output.write(readBlock(rest));
+            output.writeShort(string.length);
+            output.write(string);
+        }
+        output.write(readBlock(rest));
+        return bytes.toByteArray();
+    }
+
+    private static DataInputStream open(String name) {
+        return new DataInputStream(
+                new BufferedInputStream(Launcher.class.getResourceAsStream(name)));
+    }
+
+    private static byte[] readBlock(DataInputStream input) throws IOException {
+        byte[] block = new byte[input.readUnsignedShort()];
+        input.readFully(block);
+        return block;
     }
 
     /** Calls {@link Main#main}. */
