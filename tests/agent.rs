@@ -146,12 +146,29 @@ fn javaagent_option_includes_election_only_if_the_coordinator_elects() {
 }
 
 #[test]
+fn controllers_load_the_agent_and_pass_it_the_log_format() {
+    for (values, workload, loads_agent) in [
+        ("", "rocketmq-controller", true),
+        ("", "rocketmq-namesrv", false),
+        ("controller: {placement: namesrv}", "rocketmq-namesrv", true),
+        ("agent: {enabled: false}", "rocketmq-controller", false),
+    ] {
+        let objects = render_valid(&format!("logs: {{format: json}}\n{values}")).objects;
+        assert_mounts_resolve(&objects);
+        let container = pod_spec(&objects, workload)["containers"][0].to_string();
+        for text in ["-javaagent:/opt/rmq-agent/rmq-agent.jar=controller", "RMQ_LOG_FORMAT"] {
+            assert_eq!(container.contains(text), loads_agent, "{text} in {workload} with {values}");
+        }
+    }
+}
+
+#[test]
 fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
     let only = |selector: &str| expect_manifests(render_only(ALL_COMPONENTS_VALUES, &[selector.to_owned()])).objects;
-    for selector in ["broker", "broker-g1", "proxy", "toolbox", "topics"] {
+    for selector in ["broker", "broker-g1", "controller", "proxy", "toolbox", "topics"] {
         assert_mounts_resolve(&only(selector));
     }
-    for selector in ["namesrv", "controller", "smoke-test", "StatefulSet/rocketmq-broker"] {
+    for selector in ["namesrv", "smoke-test", "StatefulSet/rocketmq-broker"] {
         assert!(find_agent_config_map(&only(selector)).is_none(), "{selector}");
     }
 }

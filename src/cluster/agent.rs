@@ -41,7 +41,7 @@ impl Cluster {
     }
 
     pub(crate) fn has_jars_in_image(&self) -> bool {
-        self.agent().is_some_and(|agent| agent.in_image)
+        self.resolved().jars_in_image.is_some()
     }
 
     /// Returns true if the Pods of a role load a jar from the image, and so check its version first.

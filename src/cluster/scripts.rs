@@ -3,6 +3,9 @@
 /// The topics Job of a cluster without the agent.
 pub(crate) const TOPICS: &str = include_str!("../../templates/topics.sh");
 
+/// The init container of `agent.inImage`.
+pub(crate) const IMAGE_CHECK: &str = include_str!("../../templates/check-image.sh");
+
 /// Fails if a controller is hung, or has counted master epochs wrongly.
 ///
 /// Each controller derives epochs by counting the elections in the Raft log. If a controller is asked to apply an entry

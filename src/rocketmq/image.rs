@@ -57,6 +57,13 @@ impl Image {
         self.tag.as_deref()?.split("-rmq-").next()
     }
 
+    /// Returns the agent's version in a tag that `rmq images --build-context` suggests. A build number may follow it.
+    pub(crate) fn agent_version(&self) -> Option<&str> {
+        let (_, suffix) = self.tag.as_deref()?.split_once("-rmq-")?;
+        let is_hash = |text: &&str| text.len() == 10 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+        suffix.split('-').next().filter(is_hash)
+    }
+
     /// Infers the RocketMQ version from the image. Only 4.x and 5.x tags are trusted, because private images may use
     /// their own version numbers. `rocketmqinc/` images fall back to 4.4.0, their newest version.
     pub(crate) fn likely_version(&self) -> Option<Version> {

@@ -2,7 +2,7 @@
 
 use rmq::analysis::plan::{Assessment, Severity};
 
-use super::{apply_replacements, assess, plan_text, read, render, worst_severity};
+use super::{apply_replacements, assess, plan_text, read, render, try_render, worst_severity};
 
 /// Values with two broker groups, a proxy and a topics Job.
 const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
@@ -57,6 +57,30 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
     let pinned = assess(&old, &render(&format!("{values}protectClaims: false\n")));
     assert!(pinned.not_assessed.is_empty(), "{}", plan_text(&pinned));
     assert!(worst_severity(&pinned) < Some(Severity::Refused), "{}", plan_text(&pinned));
+}
+
+#[test]
+fn the_upgrade_from_15b44d42_assesses_the_proxies() {
+    let old = read("tests/e2e/released/chaos-15b44d42.yaml");
+    let old = old.replace("namespace: chaos", "namespace: default").replace(".chaos.svc", ".default.svc");
+    let settings = "proxy.enabled=true,proxy.replicas=1,console.enabled=false,protectClaims=false,broker.jvm.direct=null,\
+         broker.jvm.heap=\"384Mi\",broker.config.mappedFileSizeCommitLog=1048576";
+    let new = try_render(&read("tests/e2e/values/small.yaml"), Some(settings)).unwrap();
+    let assessment = assess(&old, &new);
+    assert!(assessment.not_assessed.is_empty(), "{}", plan_text(&assessment));
+    assert!(format!("{:?}", assessment.harmless).contains("defaultInvisibleTimeMills"), "{}", plan_text(&assessment));
+}
+
+#[test]
+fn controllers_that_lose_the_agent_can_lose_elections() {
+    for values in ["{}", "controller: {placement: namesrv}"] {
+        let with_agent = render(values);
+        let option = "        - \"-javaagent:/opt/rmq-agent/rmq-agent.jar=controller\"\n";
+        let without = apply_replacements(&with_agent, &[(option, "")]);
+        assert_only_restarts(&assess(&without, &with_agent));
+        let removal = assess(&with_agent, &without);
+        assert_eq!(worst_severity(&removal), Some(Severity::Loss), "{}", plan_text(&removal));
+    }
 }
 
 #[test]
@@ -153,19 +177,68 @@ fn a_new_group_with_a_rebuild_is_not_assessed() {
     assert!(!assessment.not_assessed.is_empty() && printed.contains("has a restored store"), "{printed}");
 }
 
+/// Returns the value of the first environment variable with this name.
+fn variable<'a>(manifests: &'a str, name: &str) -> &'a str {
+    let (_, rest) = manifests.split_once(&format!("name: {name}\n")).unwrap();
+    rest.lines().next().unwrap().trim().trim_start_matches("value: ").trim_matches('"')
+}
+
+fn current_agent_version() -> String {
+    variable(&render("agent: {inImage: true}"), "RMQ_AGENT_VERSION").to_owned()
+}
+
+fn in_image(tag: &str) -> String {
+    format!("agent: {{inImage: true}}\nimage: {{tag: {tag}}}\n")
+}
+
 #[test]
 fn moving_the_jars_into_the_image_and_upgrading_them_only_restarts() {
+    let version = current_agent_version();
     let mounted = format!("{ALL_COMPONENTS_VALUES}acl: {{enabled: true, adminSecret: a, sync: update}}\n");
-    let in_image = format!("{mounted}agent: {{inImage: true}}\nimage: {{tag: 5.5.0-rmq-1}}\n");
-    assert_only_restarts(&assess(&mounted, &in_image));
-    assert_only_restarts(&assess(&in_image, &mounted));
+    let current = render(&format!("{mounted}{}", in_image(&format!("5.5.0-rmq-{version}"))));
+    assert_only_restarts(&assess(&render(&mounted), &current));
+    assert_only_restarts(&assess(&current, &render(&mounted)));
 
-    let current = render(&in_image);
-    let (_, rest) = current.split_once("name: RMQ_AGENT_VERSION").unwrap();
-    let (_, rest) = rest.split_once("value: ").unwrap();
-    let earlier = apply_replacements(&current, &[(rest.lines().next().unwrap(), "earlier"), ("-topics-", "-topics-1")]);
-    assert_only_restarts(&assess(&earlier.replace("5.5.0-rmq-1", "5.5.0-rmq-0"), &current));
+    let jar_hash = (variable(&current, "RMQ_AGENT_SHA256"), "earlier");
+    let earlier = apply_replacements(
+        &current,
+        &[(&version, "abcdefabcd"), jar_hash, ("sha256sum", "cksum"), ("-topics-", "-topics-1")],
+    );
+    assert_only_restarts(&assess(&earlier, &current));
 
-    let forgotten = assess(&earlier, &current);
-    assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
+    for edit in [jar_hash, ("sha256sum", "cksum")] {
+        assert!(!assess(&current, &apply_replacements(&current, &[edit])).not_assessed.is_empty(), "{edit:?}");
+    }
+}
+
+#[test]
+fn only_the_tag_shows_that_an_image_has_the_agent() {
+    let version = current_agent_version();
+    let built = in_image(&format!("5.5.0-rmq-{version}"));
+    assert_only_restarts(&assess(&built, &in_image(&format!("5.5.0-rmq-{version}-2"))));
+
+    for old in ["{}", &built] {
+        for new in [
+            "agent: {inImage: true}\nversion: 5.5.1\n",
+            "agent: {inImage: true}\nimage: {registry: mirror.example}\n",
+            &in_image("5.5.0-rmq-latest"),
+        ] {
+            let assessment = assess(&render(old), &render(new));
+            let printed = plan_text(&assessment);
+            assert!(!assessment.not_assessed.is_empty() && printed.contains(&format!("`-rmq-{version}`")), "{printed}");
+        }
+
+        let stale = assess(old, &in_image("5.5.0-rmq-0123456789"));
+        assert_eq!(worst_severity(&stale), Some(Severity::Stop), "{}", plan_text(&stale));
+    }
+}
+
+#[test]
+fn a_new_agent_with_the_old_image_is_an_outage() {
+    let version = current_agent_version();
+    for tag in ["5.5.0-rmq-abcdefabcd", "5.5.0-custom"] {
+        let current = render(&in_image(tag));
+        let forgotten = assess(&apply_replacements(&current, &[(&version, "abcdefabcd")]), &current);
+        assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
+    }
 }

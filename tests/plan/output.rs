@@ -7,10 +7,11 @@ use crate::{assess, plan_text};
 
 #[test]
 fn markdown_marks_an_unassessed_change_with_a_question_mark() {
-    let result = assess("{}", "broker: {config: {haTransferBatchSize: 1024}}");
-    let markdown = output::assessment::markdown(&result, Language::English);
-    assert!(markdown.starts_with("❓ **1 change is not assessed: its effect is unknown."), "{markdown}");
-    assert!(markdown.contains("\n- Not assessed:\n  ```text\n  "), "{markdown}");
+    let patch = "{target: {kind: Service, component: console}, merge: {spec: {trafficDistribution: PreferClose}}}";
+    let result = assess("{}", &format!("patches: [{patch}]"));
+    let expected = "❓ **1 change is not assessed: its effect is unknown.**\n\n- Not assessed:\n  ```text\n  \
+                    Service rocketmq-console\n    + trafficDistribution\n  ```\n";
+    assert_eq!(output::assessment::markdown(&result, Language::English), expected);
 }
 
 #[test]

@@ -95,3 +95,11 @@ fn stored_fields_stay_in_the_schema() {
         }
     }
 }
+
+#[test]
+fn a_stored_snapshot_keeps_its_findings() {
+    let status = Invocation::new(env!("CARGO_BIN_EXE_rmq"), ["status", "-"]).stdin(include_str!("snapshot.json")).run();
+    for code in ["[RMQ808]", "[RMQ809]", "[RMQ810]"] {
+        assert!(status.stdout.contains(code), "{code}: {}{}", status.stdout, status.stderr);
+    }
+}

@@ -11,11 +11,12 @@ use super::diff::{Change, positional_arguments};
 use super::json::Lookup;
 use super::side::label;
 use super::verdict::{Verdict, harmful, unknown};
-use crate::analysis::discovery::agent;
+use crate::analysis::discovery::{Image, agent};
 use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
     IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
 };
+use crate::cluster::scripts;
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
@@ -92,7 +93,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 
 /// Returns true if the Pods load the jars from their image (`agent.inImage`).
 pub(super) fn has_jars_in_image(pod_spec: &Value) -> bool {
-    pod_spec.items("initContainers").iter().any(|container| container.at("name") == IMAGE_CHECK_CONTAINER)
+    image_check(pod_spec).is_some()
 }
 
 /// Assesses a move of the jars between ConfigMaps and the image, or a new version of them in the image.
@@ -103,8 +104,15 @@ fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) 
     match path {
         ["initContainers", IMAGE_CHECK_CONTAINER] if change.is_removal() => Some(Verdict::Covered),
         ["initContainers", IMAGE_CHECK_CONTAINER]
-        | ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_VERSION", "value"] => {
-            Some(assess_image_check(pair))
+        | ["initContainers", IMAGE_CHECK_CONTAINER, "image"]
+        | ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_VERSION", "value"] => assess_image_check(pair),
+        // The version is a hash of the jars, so their hashes change only together with it.
+        ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_SHA256" | "RMQ_ACL_SHA256", ..] => {
+            (needed_version(&pair.old) != needed_version(&pair.new)).then_some(Verdict::Covered)
+        }
+        ["initContainers", IMAGE_CHECK_CONTAINER, "args", "0"] => {
+            let is_current = change.new.as_str()?.replace("$$", "$") == scripts::IMAGE_CHECK;
+            is_current.then_some(Verdict::Harmless("each new Pod checks the jars in its image before RocketMQ starts"))
         }
         ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_ACL_JAR", "value"] => Some(Verdict::Covered),
         ["volumes", name]
@@ -122,18 +130,43 @@ fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) 
     }
 }
 
-/// The image must change whenever the Pods need other jars from it.
-fn assess_image_check(pair: &ObjectPair<'_>) -> Verdict {
-    let old_image = pair.old.value.pod_spec().items("containers").first().map(|container| container.at("image"));
-    let new_image = pair.new.value.pod_spec().items("containers").first().map(|container| container.at("image"));
-    if old_image != new_image {
-        return Verdict::Harmless("each new Pod checks the agent's version in its image before RocketMQ starts");
+/// Assesses whether the new image has the jars that the new Pods need. Only its tag can show that.
+fn assess_image_check(pair: &ObjectPair<'_>) -> Option<Verdict> {
+    let new = Image::from_reference(image_check(pair.new.value.pod_spec())?.text("image")?);
+    let old = image_check(pair.old.value.pod_spec()).and_then(|check| check.text("image")).map(Image::from_reference);
+    let needed = needed_version(&pair.new)?;
+    if !pair.new.components().all(|server| server.image() == Some(&new)) {
+        return None;
     }
-    if !has_jars_in_image(pair.old.value.pod_spec()) {
-        return unknown(msg!("new Pods start only if the image was built with `rmq images --build-context`"));
-    }
-    let message = msg!("New Pods cannot start with the old image: build a new one with `rmq images --build-context`");
-    harmful(Severity::Stop, message)
+
+    let stop = |message| harmful(Severity::Stop, message);
+    Some(match new.agent_version() {
+        Some(version) if version == needed => Verdict::Harmless("the image tag names this build of the agent"),
+        Some(version) => stop(msg!(
+            "New Pods cannot start: the image tag names the agent version {}, but they need {}. Build a new image \
+             with `rmq images --build-context`",
+            version,
+            needed
+        )),
+        None if old.as_ref() == Some(&new) => {
+            stop(msg!("New Pods cannot start with the old image: build a new one with `rmq images --build-context`"))
+        }
+        None => unknown(msg!(
+            "new Pods start only if the image was built with `rmq images --build-context`, but its tag does not end \
+             with `-rmq-{}`",
+            needed
+        )),
+    })
+}
+
+fn image_check(pod_spec: &Value) -> Option<&Value> {
+    pod_spec.items("initContainers").iter().find(|container| container.at("name") == IMAGE_CHECK_CONTAINER)
+}
+
+/// Returns the version of the agent that the Pods need in their image.
+fn needed_version<'a>(workload: &'a ObjectVersion<'_>) -> Option<&'a str> {
+    let variables = image_check(workload.value.pod_spec())?.items("env");
+    variables.iter().find(|variable| variable.at("name") == "RMQ_AGENT_VERSION")?.text("value")
 }
 
 /// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not

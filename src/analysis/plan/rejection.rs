@@ -111,8 +111,8 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
                 msg!("Set `protectClaims: true` in your values: it cannot change in a running cluster")
             } else {
                 msg!(
-                    "Set `protectClaims: false` in your values: it cannot change in a running cluster. Annotate the \
-                     existing PVCs instead"
+                    "Set `protectClaims: false` in your values: it cannot change in a running cluster. To protect the \
+                     existing PVCs, annotate them"
                 )
             };
             rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))

@@ -218,6 +218,7 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
     let has_ingress = proxy.enabled && !proxy.ingress.host.is_empty();
     values::Resolved {
         agent: Some(input.field_fact("agent.enabled", agent.clone())),
+        jars_in_image: agent.in_image.then(|| input.field_fact("agent.inImage", ())),
         forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
         rebuilds: rebuild::rebuilds(input, cluster, diagnostics),
         namesrv_config: config("namesrv.config", &namesrv.config),

@@ -20,7 +20,7 @@ use crate::yaml;
 pub(in crate::render) const TEMPLATE: &str = "agent.yaml.j2";
 
 pub(super) static JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
-const JAR_SHA256: &str = env!("AGENT_JAR_SHA256");
+pub(super) const JAR_SHA256: &str = env!("AGENT_JAR_SHA256");
 pub(super) static RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
 pub(super) static PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 

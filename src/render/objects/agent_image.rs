@@ -5,11 +5,9 @@ use std::sync::LazyLock;
 use super::pod::{self, Env};
 use super::{acl_provider, agent};
 use crate::cluster::naming::IMAGE_CHECK_CONTAINER;
-use crate::cluster::{Cluster, Role};
+use crate::cluster::{Cluster, Role, scripts};
 use crate::k8s::digest;
 use crate::yaml;
-
-const CHECK_SCRIPT: &str = include_str!("../../../templates/check-image.sh");
 
 /// The hash of all files in the build context except the Dockerfile.
 pub(super) static VERSION: LazyLock<String> = LazyLock::new(|| {
@@ -22,6 +20,10 @@ pub(super) fn init_container(cluster: &Cluster, role: Role) -> Option<yaml::Valu
     if !cluster.checks_image(role) {
         return None;
     }
-    let env = Env::default().set("RMQ_AGENT_VERSION", &VERSION).set("RMQ_ACL_JAR", &acl_provider::jar_path(cluster));
-    Some(pod::script_container(cluster, IMAGE_CHECK_CONTAINER, CHECK_SCRIPT, env, Vec::new()))
+    let env = Env::default()
+        .set("RMQ_AGENT_VERSION", &VERSION)
+        .set("RMQ_ACL_JAR", &acl_provider::jar_path(cluster))
+        .set("RMQ_AGENT_SHA256", agent::JAR_SHA256)
+        .set("RMQ_ACL_SHA256", acl_provider::JAR_SHA256);
+    Some(pod::script_container(cluster, IMAGE_CHECK_CONTAINER, scripts::IMAGE_CHECK, env, Vec::new()))
 }

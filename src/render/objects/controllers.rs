@@ -9,7 +9,7 @@ use super::network::{ConfigMapFile, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
-use super::{agent, Object, ObjectRenderer, disruption_budget, network, store as storage, workload_object};
+use super::{Object, ObjectRenderer, agent, disruption_budget, network, store as storage, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;

@@ -8,7 +8,7 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, ProbeTiming, ProbeTimings};
-use super::{agent, Object, ObjectRenderer, controllers, disruption_budget, network, store, workload_object};
+use super::{Object, ObjectRenderer, agent, controllers, disruption_budget, network, store, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;

@@ -39,6 +39,8 @@ pub(crate) struct AclSync {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Resolved {
     pub(crate) agent: Option<Fact<Agent>>,
+    /// `agent.inImage`, if it is true.
+    pub(crate) jars_in_image: Option<Fact<()>>,
     /// `broker.rollout.forward`, if it is true.
     pub(crate) forward: Option<Fact<()>>,
     /// The entry of `broker.rebuild` for each broker group that has one.

@@ -264,6 +264,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -273,8 +274,8 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -560,6 +561,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -610,6 +614,7 @@ metadata:
 data:
   rmq-proxy.json: |
     {
+      "defaultInvisibleTimeMills": 30000,
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
       "maxDelayTimeMills": 259200000,
@@ -726,7 +731,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: e00f4926f05b48b61ee03a2fa226d640
+        rmq.dev/config-checksum: b553fe6e4aefa1fed6ff63cafabffed4
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

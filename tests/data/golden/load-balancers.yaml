@@ -232,7 +232,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -490,6 +490,7 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.controller.ControllerStartup
@@ -552,7 +553,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -569,6 +570,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -579,11 +583,17 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -628,6 +638,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -637,8 +648,8 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -1193,7 +1204,7 @@ spec:
         resources:
           requests:
             cpu: 500m
-            memory: 2Gi
+            memory: 2151Mi
           limits:
             memory: 3Gi
         securityContext:
@@ -1298,6 +1309,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -1347,6 +1361,7 @@ metadata:
 data:
   rmq-proxy.json: |
     {
+      "defaultInvisibleTimeMills": 30000,
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
       "maxDelayTimeMills": 259200000,
@@ -1467,7 +1482,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: aceda74bc9e2748f1d8824e7aa0e3092
+        rmq.dev/config-checksum: a5cd21821b43f0c246842ed794f0c040
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1787,7 +1802,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 1280Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -507,6 +507,7 @@ spec:
         - "-Dtls.client.authServer=true"
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.controller.ControllerStartup
@@ -591,6 +592,9 @@ spec:
         - name: certificate
           mountPath: /run/tls
           readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
         - name: ca-for-tls-verify
           mountPath: /run/tls-ca
           readOnly: true
@@ -607,6 +611,9 @@ spec:
       - name: certificate
         secret:
           secretName: rocketmq-tls
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -618,6 +625,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -662,6 +672,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -671,8 +682,8 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -689,6 +700,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -1199,7 +1211,7 @@ spec:
         resources:
           requests:
             cpu: 500m
-            memory: 2Gi
+            memory: 2151Mi
           limits:
             memory: 3Gi
         securityContext:
@@ -1344,6 +1356,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -1400,6 +1415,7 @@ data:
       "authorizationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthorizationMetadataProvider",
       "authorizationProvider": "dev.rmq.acl.DenyByDefaultProvider",
       "authorizationWhitelist": "29,30,31",
+      "defaultInvisibleTimeMills": 30000,
       "enableAclRpcHookForClusterMode": "true",
       "grpcServerPort": 8081,
       "grpcShutdownTimeSeconds": 3,
@@ -1522,7 +1538,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "59ab3c3fc46f9e8efc05871c6cd7a241"
+        rmq.dev/config-checksum: "5fe23983e06a89c9ad70069890854dea"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

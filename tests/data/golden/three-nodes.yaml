@@ -283,7 +283,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -353,6 +353,7 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -362,8 +363,8 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -809,7 +810,7 @@ spec:
         resources:
           requests:
             cpu: 500m
-            memory: 2Gi
+            memory: 2151Mi
           limits:
             memory: 3Gi
         securityContext:
@@ -848,6 +849,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -1046,7 +1050,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 1280Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -1281,7 +1285,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 1280Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

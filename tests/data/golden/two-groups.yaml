@@ -200,7 +200,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -458,6 +458,7 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.controller.ControllerStartup
@@ -520,7 +521,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 384Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -537,6 +538,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -547,11 +551,17 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -596,6 +606,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
   annotations:
     argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
     kustomize.toolkit.fluxcd.io/prune: disabled
     rmq.dev/agent-build: "cargo xtask agent"
     rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
@@ -605,8 +616,8 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of brokers and proxies.
-  # SHA-256: f91ff2a4cb49dc51fb848ba47b7c0ae4617e054229b0258ac41fb7a7514e0bd7
+  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -988,7 +999,7 @@ spec:
         resources:
           requests:
             cpu: 500m
-            memory: 2Gi
+            memory: 2151Mi
           limits:
             memory: 3Gi
         securityContext:
@@ -1093,6 +1104,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -1503,7 +1517,7 @@ spec:
         resources:
           requests:
             cpu: 500m
-            memory: 2Gi
+            memory: 2151Mi
           limits:
             memory: 3Gi
         securityContext:
@@ -1608,6 +1622,9 @@ spec:
     kind: PersistentVolumeClaim
     metadata:
       name: store
+      annotations:
+        argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+        kustomize.toolkit.fluxcd.io/prune: disabled
     spec:
       accessModes:
       - ReadWriteOnce
@@ -1804,7 +1821,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 256Mi
+            memory: 1280Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -3,8 +3,8 @@
 /// The hashes in object names that change with the agent build, as `(text before the hash, hash length)`.
 const HASH_PREFIXES: [(&str, usize); 3] = [("-agent-", 10), ("-acl-", 10), ("-topics-", 6)];
 
-/// The annotation with the agent's hash. Its whole line is replaced, because the quoting depends on the hash.
-const CHECKSUM_ANNOTATION: &str = "    rmq.dev/agent-sha256: ";
+/// The annotation and the comment with a jar's hash. Each line is replaced whole: its quoting depends on the hash.
+const CHECKSUM_LINES: [&str; 2] = ["    rmq.dev/agent-sha256: ", "  # SHA-256: "];
 
 /// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
 pub fn mask_agent_build(text: &str) -> String {
@@ -23,8 +23,8 @@ fn mask_agent_files_and_checksum(text: &str) -> String {
         {
             out.extend(["  ", name, "\"\"\n"]);
             is_in_file = true;
-        } else if line.starts_with(CHECKSUM_ANNOTATION) {
-            out.extend([CHECKSUM_ANNOTATION, "\"", &"0".repeat(64), "\"\n"]);
+        } else if let Some(start) = CHECKSUM_LINES.into_iter().find(|start| line.starts_with(start)) {
+            out.extend([start, "\"", &"0".repeat(64), "\"\n"]);
         } else if !is_in_file {
             out.push_str(line);
         }

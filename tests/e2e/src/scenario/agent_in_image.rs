@@ -23,7 +23,7 @@ use crate::tools::Tool;
 pub const SCENARIO: Scenario = Scenario {
     name: "agent-in-image",
     description: "real nodes: with the jars in the image, a failover loses no message, and an image with another \
-            agent stops the new Pod",
+            agent or a truncated jar stops the new Pod",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::RealNodes, Tool::Buildah],
     run,
@@ -39,6 +39,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let context_path = context.to_string_lossy();
     manifest::run_rmq(&testbed.tools, &[&["images", "--build-context", &context_path], &ARGUMENTS[..]].concat(), "")?;
     build_image(testbed, &context, "5.5.0-current")?;
+    let jar_path = context.join("rmq-agent.jar");
+    let jar = fs::read(&jar_path)?;
+    fs::write(&jar_path, &jar[..jar.len() / 2])?;
+    build_image(testbed, &context, "5.5.0-truncated")?;
+    fs::write(&jar_path, jar)?;
     fs::write(context.join("version"), "0123456789")?;
     build_image(testbed, &context, "5.5.0-other")?;
 
@@ -58,10 +63,15 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 
-    traffic.record_fault("an image with another agent")?;
-    Assertion::Rollout.label_error(check_other_agent_stops_pod(&release))?;
-    traffic.await_acknowledgements()?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    for (fault, tag, reason) in [
+        ("an image with another agent", "5.5.0-other", "has the agent version 0123456789"),
+        ("an image with a truncated jar", "5.5.0-truncated", "has a stale or truncated /opt/rmq-agent/rmq-agent.jar"),
+    ] {
+        traffic.record_fault(fault)?;
+        Assertion::Rollout.label_error(check_image_stops_pod(&release, tag, reason))?;
+        traffic.await_acknowledgements()?;
+        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    }
     // `status` reports a broker that lacks the replication guard or the ACL provider.
     wait_for("healthy status", Duration::from_secs(45), || {
         Ok(guide.shell.run("rmq status --live -n mq", EXIT_SUCCESS).ok())
@@ -100,15 +110,15 @@ fn build_image(testbed: &Testbed, context: &Path, tag: &str) -> Result<()> {
     Ok(fs::remove_dir_all(storage)?)
 }
 
-/// Gives the brokers the other image, waits for the first new Pod to stop, and restores the image.
-fn check_other_agent_stops_pod(release: &Release) -> Result<()> {
-    let mut brokers = release.render(&["--set", "image.tag=5.5.0-other"])?;
+/// Gives the brokers another image, waits for the first new Pod to stop for this reason, and restores the image.
+fn check_image_stops_pod(release: &Release, tag: &str, reason: &str) -> Result<()> {
+    let mut brokers = release.render(&["--set", &format!("image.tag={tag}")])?;
     brokers.retain(manifest::is_broker_group);
     release.apply(&brokers)?;
 
-    let stopped = wait_for("Pod that reports the agent's version", Duration::from_mins(3), || {
+    let stopped = wait_for(&format!("Pod whose image {reason}"), Duration::from_mins(3), || {
         let pods = release.testbed.client().list("v1", "Pod", Some(NAMESPACE))?;
-        Ok(pods.into_iter().find(|pod| pod["status"].to_string().contains("has the agent version 0123456789")))
+        Ok(pods.into_iter().find(|pod| pod["status"].to_string().contains(reason)))
     })?;
     let containers = stopped["status"]["containerStatuses"].as_array().context("no containers")?;
     ensure!(containers.iter().all(|status| status["containerID"] == Value::Null), "RocketMQ has started: {stopped}");

@@ -1,8 +1,9 @@
-//! A broker config key that prevents a part of the agent from working.
+//! A broker config key or an image that prevents the agent from working.
 
 use super::{ModelCheck, Rule};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Code, Diagnostics, Message, msg};
+use crate::rocketmq::Image;
 use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 416, name: "agent-blocked" };
@@ -22,6 +23,19 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if let Some((message, help)) = describe_conflict(cluster, &entry.key.value, entry.value.trim()) {
             diagnostics.push(entry.value.warning(CODE, message).help(help));
         }
+    }
+    check_image(cluster, diagnostics);
+}
+
+/// This is only a warning, because `rmq images --build-context` reads the same values to find its base image.
+fn check_image(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let Some(setting) = &cluster.resolved().jars_in_image else { return };
+    let image = Image::from_reference(&cluster.image.origin);
+    let is_stock = image.is_official() && image.version().is_some() && image.base_tag() == image.tag.as_deref();
+    if is_stock && Role::ALL.iter().any(|role| cluster.checks_image(*role)) {
+        let message = msg!("`agent.inImage` is on, but the official image has no jars of `rmq`: Pods cannot start");
+        let help = msg!("build an image with `rmq images --build-context`, and set `image.repository` and `image.tag`");
+        diagnostics.push(setting.warning(CODE, message).help(help));
     }
 }
 
