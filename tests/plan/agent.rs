@@ -63,8 +63,9 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
 fn the_upgrade_from_15b44d42_assesses_the_proxies() {
     let old = read("tests/e2e/released/chaos-15b44d42.yaml");
     let old = old.replace("namespace: chaos", "namespace: default").replace(".chaos.svc", ".default.svc");
-    let settings = "proxy.enabled=true,proxy.replicas=1,console.enabled=false,protectClaims=false,broker.jvm.direct=null,\
-         broker.jvm.heap=\"384Mi\",broker.config.mappedFileSizeCommitLog=1048576";
+    let settings = "proxy.enabled=true,proxy.replicas=1,console.enabled=false,protectClaims=false,\
+         broker.jvm.direct=null,broker.jvm.heap=\"384Mi\",broker.resources.limits.memory=\"8Gi\",\
+         broker.config.mappedFileSizeCommitLog=1048576";
     let new = try_render(&read("tests/e2e/values/small.yaml"), Some(settings)).unwrap();
     let assessment = assess(&old, &new);
     assert!(assessment.not_assessed.is_empty(), "{}", plan_text(&assessment));

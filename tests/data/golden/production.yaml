@@ -683,7 +683,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
-  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
@@ -708,7 +708,7 @@ metadata:
 immutable: true
 binaryData:
   # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
-  # SHA-256: "20a4ca547d5095b733005a65e533a52f07728836e6a45def7ed39b1d1d16cdaf"
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---

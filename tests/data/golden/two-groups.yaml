@@ -617,7 +617,7 @@ data:
   run.sh: ""
 binaryData:
   # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
-  # SHA-256: "1e30aeaa925dc9a0783ae36e148905ed401853f5a71ecb14b4ff34c1a510a932"
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
