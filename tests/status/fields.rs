@@ -12,7 +12,7 @@ const ASSESSED: &str = "\
     group groups ha hasConsumerStats hasExpired hasProgressed hasUnregisteredConsumer id inSync inSyncReplicas \
     isLeader isMaster kind lag lastConsumed laterStats leader mappedFileSizeCommitLog master masterEpoch messageModel \
     minInSyncReplicas name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills \
-    outOfSync overdue \
+    compared diverged nextOffsets outOfSync overdue queueComparison \
     pageCacheLockTimeMills peers produced proxies putMessageFailedTimes queue queues replicas request responded \
     retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqSnapshot sendThreadPoolQueueCapacity \
     sendThreadPoolQueueHeadWaitTimeMills sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum \
@@ -32,11 +32,11 @@ const INFORMATIONAL: [(&str, &str); 10] = [
     ("putTps", "an idle cluster is healthy"),
 ];
 
-/// Concatenates the source files below a path. `ConsumerScan` sets only the fields of requests.
+/// Concatenates the source files below a path. `ConsumerScan` and `QueueScan` set only the fields of requests.
 fn sources(path: &Path) -> String {
     match std::fs::read_dir(path) {
         Ok(entries) => entries.map(|entry| sources(&entry.unwrap().path())).collect(),
-        Err(_) if path.ends_with("ConsumerScan.java") || path.extension().unwrap() == "md" => String::new(),
+        Err(_) if path.to_str().unwrap().ends_with("Scan.java") || path.extension().unwrap() == "md" => String::new(),
         Err(_) => std::fs::read_to_string(path).unwrap(),
     }
 }

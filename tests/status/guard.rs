@@ -4,12 +4,11 @@ use rmq::CheckState::{Failed, NotApplicable, Passed, Unknown};
 use rmq::Health;
 use serde_json::Value;
 
-use crate::{MASTER, REPLICA, assert_check, assess, fail_broker, healthy, mutated, recorded};
+use crate::{MASTER, REPLICA, assert_check, assess, fail_broker, healthy, mutated, recorded, with_equal_queues};
 
 /// Returns a snapshot whose master has a complete guard. `keys` are the values of the replica's two guard keys.
 fn with_guard(keys: &[&str]) -> Value {
-    mutated(&healthy(), |snapshot| {
-        snapshot["revision"] = 2.into();
+    mutated(&with_equal_queues(&healthy()), |snapshot| {
         for (broker, values) in [(MASTER, &["true", "true"][..]), (REPLICA, keys)] {
             for (key, value) in ["rmqReplicationGuard", "rmqReplicationGuardComplete"].into_iter().zip(values) {
                 snapshot["brokers"][broker]["config"][key] = (*value).into();

@@ -11,6 +11,7 @@ mod consumers;
 mod fields;
 mod guard;
 mod input;
+mod offsets;
 mod outcomes;
 mod recorded;
 mod servers;
@@ -47,6 +48,22 @@ fn recorded(name: &str) -> Value {
 /// Returns the snapshot of a busy cluster with one controller, two brokers and one consumer group.
 fn healthy() -> Value {
     recorded("healthy-controller-5.5.0")
+}
+
+/// Adds the facts of revision 4 to an older recording of one group: equal queues, and the master's epoch.
+fn with_equal_queues(snapshot: &Value) -> Value {
+    mutated(snapshot, |snapshot| {
+        snapshot["revision"] = 4.into();
+        let epoch = snapshot.pointer("/syncStates/0/masterEpoch").cloned();
+        let brokers = snapshot["brokers"].as_array_mut().unwrap();
+        let (masters, replicas): (Vec<_>, Vec<_>) =
+            brokers.iter_mut().partition(|broker| broker.get("hasConsumerStats").is_some());
+        let compared: Vec<_> = replicas.iter().map(|replica| &replica["address"]).collect();
+        for master in masters {
+            master["queueComparison"] = json!({"compared": compared, "queues": []});
+            master["epoch"] = json!(epoch);
+        }
+    })
 }
 
 /// Assesses a snapshot, and asserts that its findings have a next step and that its report is translated.

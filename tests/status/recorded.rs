@@ -2,7 +2,7 @@
 
 use rmq::Health;
 
-use crate::{assess, read, recorded, report};
+use crate::{assess, read, recorded, report, with_equal_queues};
 
 /// The expected findings, each as its code number and a part of its message.
 type Findings = &'static [(u16, &'static str)];
@@ -70,7 +70,7 @@ fn the_manual_shows_real_output() {
         assert_eq!(examples.len(), 2, "{page}");
         for example in examples {
             let (name, rest) = example.split_once(" -->\n```text\n").unwrap();
-            assert_eq!(rest.split_once("```").unwrap().0, report(&recorded(name)), "{page}");
+            assert_eq!(rest.split_once("```").unwrap().0, report(&with_equal_queues(&recorded(name))), "{page}");
         }
     }
 }

@@ -10,7 +10,7 @@ use super::topology::Topology;
 use super::{Check, CheckState};
 
 /// The numbers of the checks that answer a question.
-const REPLICATION: &[u16] = &[802, 803];
+const REPLICATION: &[u16] = &[802, 803, 818];
 const CONSUMPTION: &[u16] = &[808, 809, 810, 811, 812, 814];
 const RETENTION: &[u16] = &[806, 813];
 

@@ -2,7 +2,7 @@
 //!
 //! Times are milliseconds since the Unix epoch. Every string is untrusted.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
@@ -16,6 +16,7 @@ pub(super) struct Snapshot {
     /// 0 if the collector could not yet read proxies, dead letters, message flow and broadcasting offsets.
     /// 1 if it could not yet read the state of the replication guard.
     /// 2 if it could not yet read the brokers' epochs.
+    /// 3 if it could not yet compare queue offsets.
     #[serde(default)]
     pub(super) revision: u64,
     /// The collector's clock, which may differ from the brokers' clocks.
@@ -110,6 +111,30 @@ pub(super) struct Broker {
     pub(super) epoch: Option<i64>,
     /// True if the collector read the consumer offsets of all consumer groups from this master.
     pub(super) has_consumer_stats: Option<bool>,
+    /// Only a master with replicas has it.
+    pub(super) queue_comparison: Option<QueueComparison>,
+}
+
+/// The comparison of a master's queue offsets with those of its replicas.
+#[derive(Debug, Deserialize)]
+pub(super) struct QueueComparison {
+    /// The addresses of the replicas on which the collector compared every queue.
+    pub(super) compared: BTreeSet<String>,
+    /// The differing queues, up to the collector's limit.
+    pub(super) queues: Vec<DivergedQueue>,
+}
+
+/// A queue whose offsets differ for a reason other than lag.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct DivergedQueue {
+    pub(super) topic: String,
+    #[serde(rename = "queue")]
+    pub(super) id: i64,
+    /// The offset of the next message, by broker address. The brokers are read one after another.
+    pub(super) next_offsets: BTreeMap<String, i64>,
+    /// The addresses of the replicas that differ from the master.
+    pub(super) diverged: BTreeSet<String>,
 }
 
 /// A broker's config or statistics, as the strings that the broker sent.

@@ -16,6 +16,7 @@ mod multiple_masters;
 mod name_servers_disagree;
 mod no_master;
 mod proxy_down;
+mod queue_offsets_differ;
 mod replica_out_of_sync;
 mod send_queue_waiting;
 mod unconsumed_near_deletion;
@@ -60,4 +61,5 @@ rules! {
     proxy_down
     facts_contradict
     guard_missing
+    queue_offsets_differ
 }

@@ -33,6 +33,12 @@ final class Broker {
     /** Null unless a name server lists this broker as a master. */
     volatile Boolean hasConsumerStats;
 
+    /** Null if the first statistics are unknown. */
+    LogSample log;
+
+    /** Null unless this broker is a master whose queues were compared with its replicas. */
+    QueueComparison queueComparison;
+
     private final Servers servers;
     private Map<String, Object> config;
     private Map<String, Object> stats;
@@ -57,6 +63,7 @@ final class Broker {
         if (stats == null) {
             return;
         }
+        log = LogSample.from(stats, servers.tasks.elapsed());
         long later = servers.tasks.elapsed() + servers.timing.sampleInterval;
         servers.tasks.start(
                 () -> {
@@ -69,6 +76,10 @@ final class Broker {
         if (setting("enableControllerMode").equals("true")) {
             epoch = servers.ask(new Call(address, Query.GET_BROKER_EPOCH_CACHE), Broker::readEpoch);
         }
+    }
+
+    boolean isListedAsMaster() {
+        return hasConsumerStats != null;
     }
 
     /** Returns true for 5.0 and later. Some 4.x brokers never respond to an unknown request. */
@@ -150,6 +161,7 @@ final class Broker {
                 .with("ha", ha)
                 .with("epoch", epoch)
                 .with("hasConsumerStats", hasConsumerStats)
+                .with("queueComparison", queueComparison == null ? null : queueComparison.toJson())
                 .members;
     }
 }

@@ -12,6 +12,9 @@ final class Call {
     /** The consumer group that the request is about, or null. */
     String consumerGroup;
 
+    /** True if the request belongs to the last phase, which has its own time limit. */
+    boolean comparesQueues;
+
     /** Null until the request is sent, and if it is skipped. */
     Response response;
 

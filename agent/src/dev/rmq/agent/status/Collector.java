@@ -38,7 +38,7 @@ public final class Collector {
     private static final int FORMAT_VERSION = 1;
 
     /** Rises when optional facts are added, so that readers can tell missing from not collected. */
-    private static final int REVISION = 3;
+    private static final int REVISION = 4;
 
     private final Settings settings;
     private final Servers servers;
@@ -115,6 +115,12 @@ public final class Collector {
         long time = System.currentTimeMillis();
         settings.nameServers.forEach(name -> askEachServer(name, this::askNameServer));
         settings.proxies().forEach(name -> askEachServer(name, this::askProxy));
+        servers.tasks.awaitAll();
+        // The comparison comes last, so that it takes no time from the other facts.
+        brokers.values().stream()
+                .collect(Collectors.groupingBy(broker -> broker.group))
+                .values()
+                .forEach(group -> servers.tasks.start(() -> QueueScan.run(servers, group)));
         servers.tasks.awaitAll();
         String head =
                 Json.write(
@@ -220,7 +226,7 @@ public final class Collector {
                                             broker.sample();
                                             controllers.discover(broker);
                                         }));
-        if (isMaster && broker.hasConsumerStats == null) {
+        if (isMaster && !broker.isListedAsMaster()) {
             broker.hasConsumerStats = false;
             servers.tasks.start(
                     () -> {

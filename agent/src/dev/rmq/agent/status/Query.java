@@ -2,6 +2,7 @@ package dev.rmq.agent.status;
 
 /** Every request that the collector sends, named as in RocketMQ. All of them are read-only. */
 enum Query {
+    GET_ALL_TOPIC_CONFIG(21),
     GET_BROKER_CONFIG(26),
     GET_BROKER_RUNTIME_INFO(28),
     SEARCH_OFFSET_BY_TIMESTAMP(29),

@@ -51,7 +51,7 @@ final class Servers {
                 failures.add(call, "skipped", "the server stopped responding");
                 return null;
             }
-            if (tasks.elapsed() > timing.cutoff(call.query)) {
+            if (tasks.elapsed() > timing.cutoff(call)) {
                 failures.add(call, "skipped", "the collector reached its time limit");
                 return null;
             }

@@ -11,6 +11,9 @@ final class Timing {
     /** The interval if a queue looks stalled. Java consumers commit their offsets every 5 s. */
     final int commitInterval;
 
+    /** A replica learns from a heartbeat that a message is confirmed, by default within 5 s. */
+    final int confirmInterval;
+
     private final int second;
 
     Timing(int second, boolean usesTls) {
@@ -19,6 +22,7 @@ final class Timing {
         timeout = (usesTls ? 5 : 3) * second;
         sampleInterval = 2 * second;
         commitInterval = 6 * second;
+        confirmInterval = 6 * second;
     }
 
     /** Returns the deadline of one request. */
@@ -36,8 +40,11 @@ final class Timing {
     }
 
     /** Returns the elapsed time after which a request is skipped. Later phases keep some time. */
-    int cutoff(Query query) {
-        switch (query) {
+    int cutoff(Call call) {
+        if (call.comparesQueues) {
+            return 45 * second;
+        }
+        switch (call.query) {
             case GET_CONSUME_STATS:
             case GET_TOPIC_STATS_INFO:
             case GET_CONSUMER_CONNECTION_LIST:

@@ -84,7 +84,7 @@ public class CollectorTest {
         servers.respond(
                 MASTER, 26, "rmqReplicationGuardComplete=false\nrmqReplicationGuard=true\n");
         Json snapshot = servers.collect();
-        assertEquals("3", snapshot.get("revision").text(""));
+        assertEquals("4", snapshot.get("revision").text(""));
         assertEquals(
                 "{\"rmqReplicationGuard\":\"true\",\"rmqReplicationGuardComplete\":\"false\"}",
                 item(snapshot, "brokers", 0).get("config").toString());
