@@ -28,7 +28,7 @@ jobs:
         - e2e --all --shard 9/10
         - e2e --all --shard 10/10
         - e2e --all --real
-        - e2e argo-cd argo-cd-labels
+        - e2e argo-cd argo-cd-labels argo-cd-unpinned
         - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak
         - e2e endurance
@@ -64,7 +64,7 @@ jobs:
       fail-fast: false
       matrix:
         task:
-        - e2e agent-cost
+        - e2e agent-cost flush-cost
         - e2e forwarding-idle acl-throughput
     runs-on: ubuntu-24.04
     timeout-minutes: 240

@@ -139,7 +139,12 @@ impl Host {
 
     /// Runs `action` while this host's packets to a TCP port are silently dropped.
     pub fn with_blocked_port(&self, port: u16, action: impl FnOnce() -> Result<()>) -> Result<()> {
-        let chain = format!("type filter hook postrouting priority 0; tcp dport {port} drop;");
+        self.with_output_rule(&format!("tcp dport {port} drop"), action)
+    }
+
+    /// Runs `action` while an nftables rule applies to this host's own packets.
+    pub fn with_output_rule(&self, rule: &str, action: impl FnOnce() -> Result<()>) -> Result<()> {
+        let chain = format!("type filter hook output priority 0; {rule};");
         self.in_namespace(|| run_nft(&format!("table ip blocked {{ chain out {{ {chain} }}; }}")))??;
         let result = action();
         self.in_namespace(|| run_nft("delete table ip blocked"))??;

@@ -34,14 +34,14 @@ const BUDGETS: [(&str, f64); 5] = [
 ];
 
 /// Restores the brokers' default settings, which small.yaml reduces. Mapped files count as memory.
-const SETTINGS: &str = "broker.jvm.options=null,broker.jvm.heap=null,broker.jvm.direct=null,\
+pub const SETTINGS: &str = "broker.jvm.options=null,broker.jvm.heap=null,broker.jvm.direct=null,\
     broker.config.mappedFileSizeCommitLog=268435456,broker.config.maxHashSlotNum=null,broker.config.maxIndexNum=null,\
     broker.resources.limits.memory=8Gi";
 
 const ROUNDS: usize = 3;
 
 /// On saturated cores, the send rate rises for about 100 s while the JIT compiler works.
-const WARM_UP: Duration = Duration::from_secs(100);
+pub const WARM_UP: Duration = Duration::from_secs(100);
 const MEASURED_TIME: Duration = Duration::from_secs(20);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

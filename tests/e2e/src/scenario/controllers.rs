@@ -178,15 +178,23 @@ pub fn broker_ids(release: &Release) -> Result<BTreeMap<u64, String>> {
 ///
 /// No producer may be running: the old master would acknowledge messages that the new master does not have.
 pub fn colocate_master_with_controller(release: &Release) -> Result<()> {
-    let (address, controller) = leader_controller(release)?;
-    let (master_address, master) = faults::await_master(release, BROKER_GROUP)?;
-    if master.node != controller.node {
-        let colocated = release.pods("broker").into_iter().find(|pod| pod.node == controller.node);
-        let colocated = colocated.context("no broker beside the leading controller")?;
-        elect_master(address, CLUSTER_NAME, BROKER_GROUP, &release.advertised_address(&colocated)?)?;
-        faults::await_failover(release, BROKER_GROUP, &master_address)?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    }
+    let (_, controller) = leader_controller(release)?;
+    let colocated = release.pods("broker").into_iter().find(|pod| pod.node == controller.node);
+    elect(release, colocated.context("no broker beside the leading controller")?.as_ref())?;
     log_progress(&format!("{} has the master and the leading controller", controller.node));
+    Ok(())
+}
+
+/// Makes an in-sync broker the master of its group, and waits until the other brokers follow it.
+pub fn elect(release: &Release, broker: &PodHandle) -> Result<()> {
+    let (group, _) = broker.name.rsplit_once('-').context("a broker without an ordinal")?;
+    let (master_address, master) = faults::await_master(release, group)?;
+    if master.name != broker.name {
+        let address = release.advertised_address(broker)?;
+        elect_master(leader_controller(release)?.0, CLUSTER_NAME, group, &address)?;
+        let elected = faults::await_failover(release, group, &master_address)?;
+        Assertion::OneMaster.check(elected == address, || format!("{elected} is the master instead of {address}"))?;
+        faults::await_healthy(release, group, BROKERS_PER_GROUP)?;
+    }
     Ok(())
 }

@@ -10,6 +10,7 @@ mod address_unpinned;
 mod agent_cost;
 mod agent_in_image;
 mod agent_off;
+mod aging;
 mod alerts;
 mod all_killed;
 mod applications;
@@ -36,7 +37,7 @@ mod disks_grown;
 mod doc_commands;
 mod endurance;
 mod faults;
-mod files_deleted;
+mod flush_cost;
 mod footprint;
 mod forwarding;
 mod fragments;
@@ -51,6 +52,7 @@ mod hardened;
 pub mod harness;
 mod helm;
 mod host_network;
+mod idle_queues;
 pub mod java_client;
 mod known_defect;
 mod kubectl_wrapper;
@@ -73,6 +75,7 @@ mod outside;
 mod partitioned;
 mod placement;
 mod plan;
+mod power_cut;
 mod processes;
 mod production;
 mod production_limits;
@@ -81,6 +84,7 @@ mod proxy_restart;
 mod quorum_lost;
 mod recovery;
 mod replicated;
+mod responses_lost;
 mod retention;
 mod rolling_restart;
 mod services;
@@ -212,6 +216,7 @@ pub const ALL: &[&Scenario] = &[
     &deployments::restored::SCENARIO,
     &master_suspected::SCENARIO,
     &agent_cost::SCENARIO,
+    &flush_cost::SCENARIO,
     &agent_off::SCENARIO,
     &agent_off::OTHER_MODES,
     &controller_frozen::SCENARIO,
@@ -229,6 +234,7 @@ pub const ALL: &[&Scenario] = &[
     &chaos::recovery_cost::SCENARIO,
     &endurance::SCENARIO,
     &proxy_restart::SCENARIO,
+    &responses_lost::SCENARIO,
     &disk_full::SCENARIO,
     &startup_failures::SCENARIO,
     &native_libraries::SCENARIO,
@@ -285,8 +291,11 @@ pub const ALL: &[&Scenario] = &[
     &status::SCENARIO,
     &status::OTHER_CHART,
     &status::scale::SCENARIO,
-    &files_deleted::SCENARIO,
-    &files_deleted::WITH_CONTROLLERS,
+    &idle_queues::SCENARIO,
+    &idle_queues::REPLICATED,
+    &idle_queues::DLEDGER,
+    &idle_queues::repaired::SCENARIO,
+    &power_cut::SCENARIO,
     &placement::MORE_BROKERS_THAN_NODES,
     &mutants::SCENARIO,
     &mutants::WITH_CONTROLLERS,
@@ -416,7 +425,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 15;
+        let named_tier_count = 17;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

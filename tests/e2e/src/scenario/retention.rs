@@ -9,9 +9,9 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use nix::mount::{MntFlags, umount2};
 
+use super::aging::data_files;
 use super::alerts::MONITORED_VALUES_ARGS;
 use super::alerts::disks::{broker_volume_dirs, disk_usage_ratio};
-use super::files_deleted::data_files;
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};

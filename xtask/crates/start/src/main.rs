@@ -32,7 +32,7 @@ usage: cargo xtask TASK
   bench --post-render    compares `rmq post-render` with cat and kustomize, and checks its scaling
   bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
   bench --growth         checks that `lint`, `import` and `plan` take linear time and memory on repetitive input
-  bench --cluster        compares the throughput of a rendered cluster with and without the agent
+  bench --cluster        compares the throughput of a rendered cluster with and without the agent, and flushing
   bench --acl            compares the throughput of brokers with and without rmq's ACL provider
   bench --forward        compares the brokers' CPU time per message with and without idle forwarding
   agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)

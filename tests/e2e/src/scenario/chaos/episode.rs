@@ -17,6 +17,7 @@ use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::rocketmq::history::clock_time;
+use crate::scenario::aging::store_of;
 use crate::scenario::controllers::leader_controller;
 use crate::scenario::faults;
 use crate::scenario::store_emptied::empty_directory;
@@ -35,6 +36,16 @@ impl Disks {
             disks.insert(node, Disk::mount_at(&volumes, image_dir)?);
         }
         Ok(Self(disks))
+    }
+
+    /// Waits until a node that was powered off has stopped, and resets its stores to what its disk has.
+    pub fn discard_unflushed_writes(&self, testbed: &Testbed, node: &str) -> Result<()> {
+        let pods = testbed.kubelet.pods_on(node);
+        wait_for("end of the node's Pods", Duration::from_secs(20), || {
+            Ok(pods.iter().all(|pod| !pod.snapshot().is_running).then_some(()))
+        })?;
+        let stores: BTreeSet<_> = pods.iter().filter_map(|pod| pod.snapshot().volumes.remove("store")).collect();
+        self.0.get(node).context("a node without a disk")?.lose_power(&stores)
     }
 
     /// Copies a volume as a block-level snapshot has it: without its unflushed writes.
@@ -61,6 +72,8 @@ pub struct Outcome {
     /// When two brokers of the only group were certainly down, in Unix milliseconds.
     pub outage_ms: Option<Range<u64>>,
     pub has_proxy_lost_power: bool,
+    /// The name of a broker that has returned with an empty volume.
+    pub emptied: Option<String>,
 }
 
 /// A fault and the Pods that it hits.
@@ -144,6 +157,9 @@ impl Injector<'_> {
         if strike.action() == Action::PowerLoss {
             outcome.has_proxy_lost_power |= self.release.pods("proxy").iter().any(|pod| strike.hits(pod));
         }
+        if strike.action() == Action::Empty {
+            outcome.emptied = strike.victims.first().map(|pod| pod.name.clone());
+        }
         self.inject(strike)?;
         if is_outage {
             let down_ms = unix_millis(SystemTime::now())?;
@@ -172,6 +188,7 @@ impl Injector<'_> {
             Target::Master => vec![vec![master]],
             Target::Replica => each_alone(replicas),
             Target::BothReplicas => vec![replicas],
+            Target::All => vec![self.brokers(group)],
             Target::NameServer => each_alone(self.release.pods("namesrv")),
             Target::Proxy => each_alone(proxies),
             Target::Controller => {
@@ -211,7 +228,7 @@ impl Injector<'_> {
         }
         for pod in &strike.victims {
             match strike.action() {
-                Action::PowerLoss => self.discard_unflushed_writes(&pod.node)?,
+                Action::PowerLoss => self.disks.discard_unflushed_writes(testbed, &pod.node)?,
                 Action::Freeze if strike.fault.is_wide => {
                     // The kubelet sends the signal at its next poll. Until the cut, requests queue up in the sockets.
                     sleep(Duration::from_millis(300));
@@ -220,21 +237,12 @@ impl Injector<'_> {
                 Action::Kill => pod.keep_down()?,
                 Action::Empty => {
                     pod.keep_down()?;
-                    empty_directory(pod.snapshot().volumes.get("store").context("a broker without a store")?)?;
+                    empty_directory(&store_of(pod)?)?;
                 }
                 _ => {}
             }
         }
         Ok(())
-    }
-
-    fn discard_unflushed_writes(&self, node: &str) -> Result<()> {
-        let pods = self.release.testbed.kubelet.pods_on(node);
-        wait_for("end of the node's Pods", Duration::from_secs(20), || {
-            Ok(pods.iter().all(|pod| !pod.snapshot().is_running).then_some(()))
-        })?;
-        let stores: BTreeSet<_> = pods.iter().filter_map(|pod| pod.snapshot().volumes.remove("store")).collect();
-        self.disks.0.get(node).context("a node without a disk")?.lose_power(&stores)
     }
 
     fn heal(&self, strike: &Strike) -> Result<()> {

@@ -15,7 +15,9 @@ use fastrand::Rng;
 use serde_json::json;
 
 use super::accounts::{self, ORDERS_PASSWORD};
+use super::aging::{self, IdleTopics};
 use super::applications::Applications;
+use super::controllers::elect;
 use super::gaps::log_note;
 use super::harness::{Harness, await_groups};
 use super::traffic::{ClientKind, unix_millis};
@@ -40,6 +42,10 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_mins(3);
 /// A broker can list a consumer twice until its old connection expires. Retries then take another 40 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_mins(3);
 
+/// After each new volume, the next of these topics gets a few messages. Their consumers start after the last fault.
+const IDLE_TOPICS: [&str; 2] = ["idle-a", "idle-b"];
+const WAKING_COUNT: u32 = 10;
+
 fn run(harness: &mut Harness, profile: &Profile, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     harness.with_default_dns_cache(|harness| run_with_dns(harness, profile, measured))
@@ -62,23 +68,30 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
     let initial = released.as_ref().unwrap_or(&release);
     install(initial, profile, measured)?;
 
+    let mut idle = IdleTopics::create(initial, &java_client(initial, profile), &IDLE_TOPICS)?;
+    if profile.can_age() {
+        idle.expire()?;
+    }
     let mut applications = start_applications(initial, profile, measured)?;
     if let Some(released) = profile.released {
         upgrade(&release, released, profile, &mut applications)?;
     }
     let mut injector =
         Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.is_secured };
-    let injected = inject_all(&mut injector, &mut applications, profile, seed, measured);
+    let injected = inject_all(&mut injector, &mut applications, &mut idle, profile, seed, measured);
 
     // The history also helps to explain a cluster that has not recovered.
     let verified = applications.verify(DELIVERY_TIMEOUT, measured).map(drop);
     combine_checks([
         injected,
         verified,
+        IDLE_TOPICS.iter().try_for_each(|topic| idle.send(topic, WAKING_COUNT)).and_then(|()| idle.ensure_delivered()),
+        profile.groups.iter().try_for_each(|group| aging::ensure_equal_offsets(&release, group)),
         check_consume_queues(&release),
         check_receipts(&release),
         ensure_no_spinning(&release, measured),
     ])?;
+    drop(idle);
     harness.delete_release(&release)?;
     harness.testbed.restore_nodes()
 }
@@ -105,6 +118,10 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     let mut arguments = vec!["-f", "tests/e2e/values/chaos.yaml", "--set-json", &declaration, "--set", &groups];
     // These override small.yaml. The clients use every thread pool, and mapped files count as memory.
     arguments.extend(["--set", "broker.jvm.direct=null,broker.jvm.heap=384Mi,broker.resources.limits.memory=8Gi"]);
+    let aging = aging::arguments();
+    if profile.can_age() {
+        arguments.extend(aging.iter().map(String::as_str));
+    }
     if profile.is_secured {
         arguments.extend(["--set", "acl.enabled=true,broker.rollout.forward=true"]);
     }
@@ -137,16 +154,23 @@ fn install(release: &Release, profile: &Profile, measured: &mut Measurements) ->
     await_groups(release, profile.groups, BROKERS_PER_GROUP, measured)
 }
 
+fn credentials(profile: &Profile) -> [&'static str; 2] {
+    if profile.is_secured { ["orders", ORDERS_PASSWORD] } else { ["", ""] }
+}
+
+fn java_client(release: &Release, profile: &Profile) -> ClientKind {
+    ClientKind::with_defaults_as(release, credentials(profile))
+}
+
 /// Starts the clients, and reports the load once all of them send.
 fn start_applications<'a>(
     release: &'a Release,
     profile: &Profile,
     measured: &mut Measurements,
 ) -> Result<Applications<'a>> {
-    let credentials = if profile.is_secured { ["orders", ORDERS_PASSWORD] } else { ["", ""] };
-    let java = ClientKind::with_defaults_as(release, credentials);
+    let java = java_client(release, profile);
     let mut applications =
-        Applications::start_with(release, profile.workload, &java, credentials, profile.send_interval)?;
+        Applications::start_with(release, profile.workload, &java, credentials(profile), profile.send_interval)?;
     await_recovery(release, profile, &mut applications)?;
 
     std::thread::sleep(profile.warm_up);
@@ -184,6 +208,7 @@ fn await_recovery(release: &Release, profile: &Profile, applications: &mut Appli
 fn inject_all(
     injector: &mut Injector,
     applications: &mut Applications,
+    idle: &mut IdleTopics,
     profile: &Profile,
     seed: u64,
     measured: &mut Measurements,
@@ -194,11 +219,18 @@ fn inject_all(
     let mut counts: BTreeMap<Card, usize> = BTreeMap::new();
     let mut overlaps = 0;
     let mut checks = Vec::new();
+    let mut woken = 0;
     while let Some(episode) = episodes.pop_front() {
         let outcome = injector.run(&episode)?;
         // An episode has at most two faults, and its first one is never postponed.
         let injected = &episode[..episode.len() - outcome.postponed.len()];
         checks.extend(recover(injector.release, profile, applications, injected, &outcome, measured)?);
+        if let Some(emptied) = &outcome.emptied {
+            elect(injector.release, injector.release.pod(emptied)?.as_ref())?;
+            idle.send(IDLE_TOPICS[woken % IDLE_TOPICS.len()], WAKING_COUNT)?;
+            woken += 1;
+            await_recovery(injector.release, profile, applications)?;
+        }
         for fault in injected {
             *counts.entry(fault.card).or_default() += 1;
         }

@@ -36,6 +36,8 @@ pub enum Target {
     Master,
     Replica,
     BothReplicas,
+    /// All brokers of a group, and so every node.
+    All,
     Controller,
     NameServer,
     Proxy,
@@ -56,7 +58,7 @@ impl fmt::Display for Card {
 
 /// Returns every kind of fault. It has two rollouts, one with forwarding and one without.
 pub fn full_deck() -> Vec<Card> {
-    let mut deck = vec![Card(Action::Empty, Target::Replica)];
+    let mut deck = vec![Card(Action::Empty, Target::Replica), Card(Action::PowerLoss, Target::All)];
     deck.extend([Card(Action::Rollout, Target::Master); 2]);
     deck.extend([Card(Action::Replace, Target::Proxy), Card(Action::ScaleDown, Target::Proxy)]);
     let brokers = [Target::Master, Target::Replica, Target::BothReplicas];

@@ -19,8 +19,8 @@ const ALL_CLIENT_TOOLS: &[Tool] = &[ROCKETMQ_5, Tool::GoProducers, JAVA_GRPC_TOO
 
 pub const SHORT: Scenario = Scenario {
     name: "chaos",
-    description: "five seeded faults, one of them in the only proxy, while Java, Spring 2.2.1 and Go clients send every \
-            kind of message",
+    description: "five seeded faults in an old cluster, such as a new volume and a power loss on every node, while Java, \
+            Spring 2.2.1 and Go clients send every kind of message",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers, JAVA_GRPC_TOOL, SPRING_TOOL],
     run: |harness, measured| {
@@ -89,7 +89,11 @@ pub const PEAK_LOAD: Scenario = Scenario {
 pub const UPGRADED: Scenario = Scenario {
     name: "chaos-upgraded",
     description: "`chaos` on a cluster that rmq 15b44d42 rendered, and that is first upgraded under the same load",
-    run: |harness, measured| run(harness, &Profile::upgrading(LAST_RELEASE), measured),
+    run: |harness, measured| {
+        let profile =
+            Profile { workload: USUAL_CLIENTS, settings: "proxy.replicas=1", ..Profile::upgrading(LAST_RELEASE) };
+        run(harness, &profile, measured)
+    },
     ..SHORT
 };
 
@@ -135,7 +139,7 @@ const SPRING: Part = Part(Client::Spring, &["normal", "batch", "ordered", "delay
 
 const USUAL_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC, SPRING]);
 
-/// The topics of the released manifests. Their brokers do not replicate the sends of Spring 2.2.1.
+/// The topics of the manifests of b9631158. Their brokers do not replicate the sends of Spring 2.2.1.
 const RELEASED_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC]);
 
 const ALL_CLIENTS: Workload = Workload(&[
@@ -169,8 +173,8 @@ const FAST: Workload = Workload(&[
 const SHORT_DECK: [Card; 4] = [
     Card(Action::Kill, Target::BothReplicas),
     Card(Action::Freeze, Target::Master),
-    Card(Action::Cut, Target::Replica),
-    Card(Action::PowerLoss, Target::Master),
+    Card(Action::Empty, Target::Replica),
+    Card(Action::PowerLoss, Target::All),
 ];
 
 /// It comes first, so that the other faults overlap with the wait for the Go client's next settings sync.
@@ -198,12 +202,18 @@ pub(super) struct Released {
     pub(super) has_proxy_node: bool,
     /// The old master can lose the pending retries when it switches over.
     pub(super) loses_retries: bool,
+    /// The manifests have the settings of [`crate::scenario::aging`].
+    pub(super) can_age: bool,
 }
 
-const LAST_RELEASE: Released =
-    Released { manifests: "tests/e2e/released/chaos-15b44d42.yaml", has_proxy_node: false, loses_retries: false };
+const LAST_RELEASE: Released = Released {
+    manifests: "tests/e2e/released/chaos-15b44d42.yaml",
+    has_proxy_node: false,
+    loses_retries: false,
+    can_age: true,
+};
 const B9631158: Released =
-    Released { manifests: "tests/e2e/released/chaos.yaml", has_proxy_node: true, loses_retries: true };
+    Released { manifests: "tests/e2e/released/chaos.yaml", has_proxy_node: true, loses_retries: true, can_age: false };
 
 /// The minimum length of a soak. It also continues until every kind of fault has occurred.
 #[derive(Clone, Copy)]
@@ -238,6 +248,10 @@ pub(super) struct Profile {
 impl Profile {
     fn upgrading(released: Released) -> Self {
         Self { deck: SHORT_DECK.to_vec(), workload: RELEASED_CLIENTS, released: Some(released), ..Self::default() }
+    }
+
+    pub(super) fn can_age(&self) -> bool {
+        self.released.is_none_or(|released| released.can_age)
     }
 
     pub(super) fn has_every_fault(&self, counts: &BTreeMap<Card, usize>) -> bool {
