@@ -222,6 +222,9 @@ pub fn ensure_replication_guard(release: &Release) -> Result<()> {
     let is_active =
         logs.contains("the replication guard is active") && !logs.contains("cannot install the replication");
     Assertion::Ready.check(is_active, || "the brokers have no replication guard".to_owned())?;
+    let controllers = release.pod_logs(&format!("{}-controller", Release::DEFAULT_NAME));
+    Assertion::Ready
+        .check(!controllers.contains("a power loss can lose"), || "the controllers do not flush".to_owned())?;
     let has_copied = logs.contains("copied topics and offsets") && !logs.contains("can be elected before it has");
     Assertion::Ready.check(has_copied, || "the replicas did not copy their master's metadata".to_owned())
 }

@@ -13,6 +13,7 @@ use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
 use crate::release::Release;
+use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::{BROKERS_PER_GROUP, NODES};
 
@@ -78,6 +79,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)?;
+    let flushes = release.pod_logs("rocketmq-controller").contains("the controller flushes its log");
+    Assertion::Ready.check(flushes, || "the controllers do not flush their log".to_owned())?;
     harness.delete_release(&release)
 }
 

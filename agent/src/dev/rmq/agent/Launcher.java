@@ -88,7 +88,7 @@ public final class Launcher extends ClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         byte[] bytes = classes.get(name.replace('.', '/') + ".class");
-        if (name.equals("dev.rmq.agent.ha.Relay")) {
+        if (name.equals("dev.rmq.agent.ha.Relay") || name.equals(Launcher.class.getName())) {
             return Class.forName(name);
         }
         if (bytes == null) {

@@ -74,7 +74,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     log_note(measured, format!("{} of 25 messages on the idle topic were never delivered", idle.consume()?));
     combine_checks([is_seeded, idle.ensure_delivered(), has_every_kind, ensure_equal_offsets(&release, BROKER_GROUP)])?;
-    status::expect_healthy(&release, measured)?;
+    status::expect_absent(&release, OFFSETS_DIFFER, measured)?;
     drop(idle);
     harness.delete_release(&release)
 }

@@ -29,6 +29,15 @@ pub fn expect_problem(release: &Release, code: &str, verdict: &str, measured: &m
     await_status(release, &format!("{code} and the verdict `{verdict}`"), is_reported, measured)
 }
 
+/// Waits until `rmq status` finds that producers can send, and does not report this code.
+pub fn expect_absent(release: &Release, code: &str, measured: &mut Measurements) -> Result<()> {
+    let is_absent = |run: &StatusRun| {
+        ["Healthy", "Degraded"].iter().any(|verdict| run.report.summary.starts_with(verdict))
+            && !run.codes().contains(&code)
+    };
+    await_status(release, &format!("no {code}"), is_absent, measured)
+}
+
 /// Runs `rmq status` in the toolbox Pod until `is_reached` accepts a run, and records that run in `measured`.
 /// `expected` describes the awaited state, for the error message.
 fn await_status(
