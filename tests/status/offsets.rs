@@ -37,7 +37,7 @@ error[RMQ818]: the brokers of group `rocketmq-broker` disagree on queue offsets:
 acknowledged messages
  |
  = note: next offset in queue 0 of topic `%DLQ%billing`: `127.0.0.1:29901` 0, `127.0.0.1:29911` 100
- = help: do not restart the master; follow docs/guides/recover.md#repair-queue-offsets
+ = help: repair them before skipped messages expire: docs/guides/recover.md#repair-queue-offsets
 ";
     assert_check(&restarted(1), 818, Failed, expected);
     assert_check(&restarted(1), 818, Failed, "Degraded: producers can send. Queue offsets differ between brokers.\n");

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The entry point inside a server's JVM: {@code
@@ -20,6 +21,7 @@ import java.util.Random;
  */
 public final class JavaAgent {
     private static final int RETRY_MS = 2000;
+    private static final long POLL_NANOS = 10_000_000;
 
     private JavaAgent() {}
 
@@ -50,13 +52,27 @@ public final class JavaAgent {
 
     private static void flushRaftLog(Pod pod) {
         try {
+            // It starts after the log's recovery, and before the controller opens its port.
+            Thread flusher = awaitThread("DLedgerFlushDataService");
             Launcher.loadWithServerClasses("dev.rmq.store.FlushedRaftLog")
-                    .getMethod("install")
-                    .invoke(null);
+                    .getMethod("install", Thread.class)
+                    .invoke(null, flusher);
             pod.log("the controller flushes its log before it acknowledges");
         } catch (IOException | ReflectiveOperationException | LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             pod.log("a power loss can lose the controller's latest decisions: " + cause);
+        }
+    }
+
+    private static Thread awaitThread(String name) {
+        while (true) {
+            Thread[] threads = new Thread[2 * Thread.activeCount()];
+            for (int i = Thread.enumerate(threads) - 1; i >= 0; i--) {
+                if (threads[i].getName().equals(name)) {
+                    return threads[i];
+                }
+            }
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

@@ -20,9 +20,6 @@ import java.nio.file.Paths;
  * controllers could have forgotten an election, a broker's ID, or that a replica fell behind.
  */
 public final class FlushedRaftLog extends MmapFileList {
-    private static final String FLUSH_THREAD = "DLedgerFlushDataService";
-    private static final int POLL_MS = 10;
-
     private final Path term;
 
     /** Takes over the files and positions of the stock list. */
@@ -37,30 +34,16 @@ public final class FlushedRaftLog extends MmapFileList {
         }
     }
 
-    /** Waits until the controller in this JVM has recovered its log, and replaces the file list. */
-    public static void install() throws InterruptedException, ReflectiveOperationException {
-        DLedgerMmapFileStore store = awaitStore();
+    /** Replaces the file list of a store, to which only its flush thread refers. */
+    public static void install(Thread flusher) throws ReflectiveOperationException {
+        Field owner = ReplicationGuard.field(flusher.getClass(), "this$0");
+        DLedgerMmapFileStore store = (DLedgerMmapFileStore) owner.get(flusher);
         MemberState member = store.getMemberState();
         Path term = Paths.get(member.dLedgerConfig.getDefaultPath(), MemberState.TERM_PERSIST_FILE);
         // Every append holds this lock.
         synchronized (member) {
             ReplicationGuard.field(DLedgerMmapFileStore.class, "dataFileList")
                     .set(store, new FlushedRaftLog(store.getDataFileList(), term));
-        }
-    }
-
-    /** Only this thread refers to the store. It starts before the controller opens its port. */
-    private static DLedgerMmapFileStore awaitStore()
-            throws InterruptedException, ReflectiveOperationException {
-        while (true) {
-            Thread[] threads = new Thread[2 * Thread.activeCount()];
-            for (int i = Thread.enumerate(threads) - 1; i >= 0; i--) {
-                if (threads[i].getName().equals(FLUSH_THREAD)) {
-                    Field owner = ReplicationGuard.field(threads[i].getClass(), "this$0");
-                    return (DLedgerMmapFileStore) owner.get(threads[i]);
-                }
-            }
-            Thread.sleep(POLL_MS);
         }
     }
 

@@ -74,5 +74,5 @@ fn finding(topology: &Topology<'_>, group: &Group<'_>, mut queues: Vec<&Diverged
     if queues.len() > MAX_LISTED_QUEUES {
         finding = finding.note(msg!("other differing queues in the snapshot: {}", queues.len() - MAX_LISTED_QUEUES));
     }
-    finding.help(msg!("do not restart the master; follow docs/guides/recover.md#repair-queue-offsets"))
+    finding.help(msg!("repair them before skipped messages expire: docs/guides/recover.md#repair-queue-offsets"))
 }

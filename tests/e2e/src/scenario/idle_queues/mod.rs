@@ -3,6 +3,7 @@
 pub mod repaired;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::{Context, Result};
 
@@ -18,6 +19,7 @@ use crate::kubelet::pods::PodHandle;
 use crate::release::Release;
 use crate::report::assertion::combine_checks;
 use crate::report::measured::Measurements;
+use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -87,7 +89,10 @@ fn run_replicated(harness: &mut Harness, measured: &mut Measurements) -> Result<
     ensure_equal_offsets(&release, BROKER_GROUP)?;
 
     idle.send(QUIET, 10)?;
-    Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?.await_topic_sync(BROKER_GROUP)?;
+    // A replica with a fixed role copies the consumer groups only every 63 s, and their offsets after that.
+    let offset = [MetadataEntry::consumer_offset(QUIET, "quiet-readers")];
+    release
+        .with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &offset, Duration::from_mins(3)))?;
     for pod in release.pods("broker").iter().filter(|pod| pod.uid != replica.uid) {
         pod.keep_down()?;
     }
@@ -131,7 +136,7 @@ fn install(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Re
 fn send_every_kind(release: &Release) -> Result<()> {
     let clients = start_java_only(release, KINDS)?;
     clients.driver().read_dead_letters("dead-lettered")?;
-    std::thread::sleep(std::time::Duration::from_secs(5));
+    std::thread::sleep(Duration::from_secs(5));
     check_topics(&clients.driver().stop_mixed_workload(DELIVERY_TIMEOUT)?, 1)
 }
 

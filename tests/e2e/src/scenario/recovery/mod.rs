@@ -7,7 +7,6 @@ pub mod controllers_lost;
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
@@ -15,6 +14,7 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 use super::accounts::{self, ORDERS_PASSWORD};
+use super::aging::store_of;
 use super::applications::Applications;
 use super::authority::CertificateAuthority;
 use super::guide::{GuideSession, NAMESPACE, values_arguments};
@@ -173,10 +173,6 @@ impl<'a> Recovery<'a> {
 
 fn broker(ordinal: u32) -> String {
     format!("{BROKER_GROUP}-{ordinal}")
-}
-
-fn store_of(pod: &PodHandle) -> Result<PathBuf> {
-    pod.snapshot().volumes.remove("store").with_context(|| format!("{} has no store", pod.name))
 }
 
 fn now_ms() -> Result<u64> {
