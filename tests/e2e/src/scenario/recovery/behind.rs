@@ -100,8 +100,7 @@ fn rebuild(recovery: &Recovery, survivor: &str, lost: &[String]) -> Result<()> {
     ensure!(is_described && summaries.matches(": unknown").count() == lost.len(), "{summaries}");
 
     recovery.apply_value(survivor, "behind")?;
-    let printed = recovery.step("forget", &[])?;
-    ensure!(printed.contains("success"), "{printed}");
+    recovery.forget_group(&[])?;
     recovery.step("stop", &[])?;
     recovery.await_rebuild(survivor, "behind", &[])?;
 

@@ -93,10 +93,7 @@ fn form_an_empty_group(recovery: &Recovery) -> Result<()> {
 fn remove_the_value_halfway(recovery: &Recovery, applications: &mut Applications) -> Result<()> {
     let (survivor, others) = (broker(0), [broker(1), broker(2)]);
     recovery.apply_value(&survivor, "first")?;
-    // On a busy machine, the first request of `mqadmin` can outlast its timeout.
-    wait_for("controllers that forget the group", TIMEOUT, || {
-        Ok(recovery.step("forget", &[("-bn", "-l -bn")])?.contains("success").then_some(()))
-    })?;
+    recovery.forget_group(&[("-bn", "-l -bn")])?;
     recovery.step("stop", &[])?;
     recovery.await_rebuild(&survivor, "first", &[&others[0], &others[1]])?;
     recovery.await_verdict(&others[0], AHEAD)?;

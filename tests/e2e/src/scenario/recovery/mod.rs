@@ -94,6 +94,13 @@ impl<'a> Recovery<'a> {
         self.guide.run_edited(PAGE, name, edits)
     }
 
+    /// On a busy machine, the first request of `mqadmin` can outlast its timeout.
+    fn forget_group(&self, edits: &[(&str, &str)]) -> Result<()> {
+        wait_for("controllers that forget the group", TIMEOUT, || {
+            Ok(self.step("forget", edits)?.contains("success").then_some(()))
+        })
+    }
+
     /// Applies the guide's value for the first broker group.
     fn apply_value(&self, survivor: &str, id: &str) -> Result<()> {
         let value = self.guide.shell.read_code_block(PAGE, "step: value")?;
