@@ -24,7 +24,9 @@ final class Load {
     /** One second, for delayed messages and retries. */
     private static final int DELAY_LEVEL = 1;
 
-    /** Rates are measured after this time, when the first messages have become due. */
+    /**
+     * With a consumer, rates are measured after this time, when the first messages have become due.
+     */
     private static final int RAMP_UP_SECONDS = 5;
 
     private final String topic;
@@ -45,7 +47,7 @@ final class Load {
             senders.add(new Thread(() -> send(producer)));
             senders.get(i).start();
         }
-        TimeUnit.SECONDS.sleep(RAMP_UP_SECONDS);
+        TimeUnit.SECONDS.sleep(consumer == null ? 1 : RAMP_UP_SECONDS);
         sent.reset();
         delivered.reset();
         TimeUnit.SECONDS.sleep(seconds);

@@ -39,6 +39,11 @@ public final class BrokerParts {
             reportMissing("a flushed abort file", e);
         }
         try {
+            PreparedLog.install(broker.getMessageStore());
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("faster flushes", e);
+        }
+        try {
             OffsetSyncErrors.install();
         } catch (LinkageError | RuntimeException e) {
             reportMissing("the filter for a harmless error of replicas", e);
