@@ -103,9 +103,12 @@ fn run_replicated(harness: &mut Harness, measured: &mut Measurements) -> Result<
 
 fn run_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = install(harness, "dledger", measured)?;
-    let mut idle = IdleTopics::create(&release, &ClientKind::InCluster, &[QUIET])?;
+    let mut idle = IdleTopics::create(&release, &ClientKind::InCluster, &[QUIET, "other"])?;
     idle.expire()?;
-    refill_replica(&release)?;
+    empty_replica(&release)?;
+    // A leader notices an emptied follower only when it appends the next message.
+    idle.send("other", 1)?;
+    await_in_sync(&release)?;
     status::expect_problem(&release, OFFSETS_DIFFER, "", measured)?;
     idle.send(QUIET, 1)?;
     ensure_equal_offsets(&release, BROKER_GROUP)?;
@@ -142,12 +145,17 @@ fn send_every_kind(release: &Release) -> Result<()> {
 
 /// Empties a replica's store, and waits until it has caught up. Returns the master and that replica.
 fn refill_replica(release: &Release) -> Result<(Arc<PodHandle>, Arc<PodHandle>)> {
+    let pods = empty_replica(release)?;
+    await_in_sync(release)?;
+    Ok(pods)
+}
+
+fn empty_replica(release: &Release) -> Result<(Arc<PodHandle>, Arc<PodHandle>)> {
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replica = release.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("a group of one")?;
     replica.keep_down()?;
     empty_directory(&store_of(&replica)?)?;
     replica.allow_restart();
-    await_in_sync(release)?;
     Ok((master, replica))
 }
 
