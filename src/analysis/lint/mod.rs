@@ -34,8 +34,8 @@ use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::yaml::Node;
 
+pub(crate) use super::load::kind::has_rmq_specific_key;
 pub use super::load::kind::{SkippedFile, decode_file};
-pub(crate) use super::load::relevance::has_rmq_specific_key;
 #[cfg(feature = "cli")]
 pub(crate) use super::load::relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub(crate) use causes::root_causes;

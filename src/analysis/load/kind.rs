@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use super::relevance::has_rmq_specific_key;
 use crate::analysis::discovery::{ConfigMap, ConfigText, ObjectPath};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::shell::shell_quote;
@@ -122,6 +121,23 @@ pub(crate) fn is_third_party_values(fields: &Mapping) -> bool {
 
 fn values_keys() -> impl Iterator<Item = &'static str> {
     values::ROOT.iter().copied().flatten().map(|field| field.name)
+}
+
+/// Returns true if `fields` has a key that only `rmq` values have. Such a file never counts as values of another chart,
+/// so its unknown keys are reported as mistakes.
+pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
+    /// Keys that other RocketMQ charts have too.
+    const COMMON_CHART_KEYS: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
+    let mode = fields.get("mode").and_then(|entry| values::Mode::parse(entry.value.as_str()?));
+    let has_any_key = |keys: &[&str]| keys.iter().any(|key| fields.get(key).is_some());
+    let has_uncommon_key = fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()));
+    mode.is_some_and(|mode| mode != values::Mode::Standalone)
+        || has_any_key(&["acceptKnownDataLoss", "inheritGlobal", "protectClaims", "topicsJob"])
+        || (has_only_values_keys(fields) && has_any_key(&["broker", "namesrv"]) && has_uncommon_key)
+}
+
+pub(super) fn has_only_values_keys(fields: &Mapping) -> bool {
+    fields.iter().all(|entry| is_values_key(&entry.key))
 }
 
 /// Returns true for a top-level key of `rmq` values, or for `global`, which Helm passes to every subchart.

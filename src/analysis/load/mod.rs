@@ -5,6 +5,7 @@
 
 pub(crate) mod input_kind;
 pub(crate) mod kind;
+#[cfg(feature = "cli")]
 pub(crate) mod relevance;
 pub(crate) mod rendered;
 

@@ -2,11 +2,11 @@
 
 use super::input_kind::InputKind;
 use super::kind::{
-    SkippedFile, is_acl_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
+    SkippedFile, has_only_values_keys, is_acl_file, is_config, is_config_map_without_kind, is_third_party_values,
+    is_values_key,
 };
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
-use crate::values::Mode;
 use crate::yaml::{Mapping, Node, Value};
 
 /// How a file relates to RocketMQ.
@@ -99,25 +99,7 @@ fn has_values_keys(text: &str) -> bool {
     keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
 }
 
-/// Returns true if `fields` has a key that only `rmq` values have. Such a file never counts as values of another chart,
-/// so its unknown keys are reported as mistakes.
-pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
-    /// Keys that other RocketMQ charts have too.
-    const COMMON_CHART_KEYS: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
-    let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
-    let has_any_key = |keys: &[&str]| keys.iter().any(|key| fields.get(key).is_some());
-    let has_uncommon_key = fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()));
-    mode.is_some_and(|mode| mode != Mode::Standalone)
-        || has_any_key(&["acceptKnownDataLoss", "inheritGlobal", "protectClaims", "topicsJob"])
-        || (has_only_values_keys(fields) && has_any_key(&["broker", "namesrv"]) && has_uncommon_key)
-}
-
-fn has_only_values_keys(fields: &Mapping) -> bool {
-    fields.iter().all(|entry| is_values_key(&entry.key))
-}
-
 /// Returns true if the text could be either `rmq` values with mistakes or the values of another RocketMQ chart.
-#[cfg(feature = "cli")]
 pub(crate) fn is_ambiguous_values(text: &str) -> bool {
     let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();
     let is_ambiguous = |fields: &Mapping| {

@@ -1,5 +1,7 @@
 //! Repairs a group whose queue offsets have diverged under rmq 15b44d42, as docs/guides/recover.md describes.
 
+use std::time::Duration;
+
 use anyhow::{Context, Result};
 
 use super::{OFFSETS_DIFFER, QUIET, refill_replica};
@@ -26,6 +28,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const GUIDE: &str = "docs/guides/recover.md";
+const GUIDE_WAIT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
@@ -64,6 +67,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_failover(&new, BROKER_GROUP, &new.advertised_address(&master)?)?;
     guide.run_edited(GUIDE, "rewind", &edits)?;
     idle.ensure_delivered()?;
+    std::thread::sleep(GUIDE_WAIT);
     idle.send(QUIET, 1)?;
     ensure_equal_offsets(&new, BROKER_GROUP)?;
 
