@@ -39,6 +39,11 @@ public final class BrokerParts {
             reportMissing("a flushed abort file", e);
         }
         try {
+            EarlyPulls.install(broker);
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the fix for consumers that are ahead of the master's queues", e);
+        }
+        try {
             PreparedLog.install(broker.getMessageStore());
         } catch (LinkageError | RuntimeException e) {
             reportMissing("faster flushes", e);
