@@ -110,7 +110,8 @@ final class VolumeCheck {
                 return "";
             }
         }
-        return response.isSuccess()
+        boolean lacksQueue = response.remark.endsWith(" is not exist!");
+        return response.isSuccess() || lacksQueue
                 ? "this store is ahead of the master "
                         + master.pod
                         + ", which lacks its newest message"

@@ -356,6 +356,9 @@ public class RebuildTest {
         assertVerdict(1, "b-1", "its log is damaged");
         cluster.timeOut("b-2:10911", VIEW_MESSAGE_BY_ID);
         assertVerdict(0, "b-0", "cannot be compared");
+        Response noQueue = new Response(1, "0@t is not exist!", Json.parse("{}"), new byte[0], 0);
+        cluster.handle("b-2:10911", QUERY_CONSUME_QUEUE, request -> noQueue);
+        assertVerdict(0, "b-0", "is ahead");
         cluster.respond("b-2:10911", GET_BROKER_HA_STATUS, "{\"master\":false}");
         assertVerdict(0, "b-0", "no master of b responds");
         cluster.timeOut("leader:9878", CONTROLLER_GET_SYNC_STATE_DATA);
