@@ -183,7 +183,7 @@ fn default_memory_requests_cover_the_jvm() {
     ] {
         let objects = render_valid(values).objects;
         let is_workload = |kind: &str| matches!(kind, "StatefulSet" | "Deployment");
-        let rendered = objects.iter().find(|object| object.name == workload && is_workload(&object.kind)).unwrap();
+        let rendered = objects.iter().find(|object| object.name == workload && is_workload(object.kind)).unwrap();
         let object = serde_json::to_value(parse_object(&rendered.text)).unwrap();
         let request = &object["spec"]["template"]["spec"]["containers"][0]["resources"]["requests"]["memory"];
         assert_eq!(request.as_str(), expected, "{workload} with {values}");

@@ -22,7 +22,7 @@ pub struct MergedCorefile {
 /// `strategy` defaults to the DNS strategy in the values.
 ///
 /// # Diagnostics
-/// Reports the diagnostics of [`coredns::snippet_with_comments`] and [`remarks::with_node_local`].
+/// Reports the diagnostics of `coredns::snippet_with_comments` and `remarks::with_node_local`.
 ///
 /// # Examples
 /// ```

@@ -100,6 +100,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .flatten()
         .copied()
         .chain(cluster.default_flush_type())
+        .chain(cluster.version.limits_recovery().then_some(FULL_RECOVERY))
         .chain((*cluster.mode == Mode::Controller).then_some(CONSUMER_EXPIRY))
         .chain(cluster.proxies.is_some().then_some(ACK_QUEUE_WAIT))
         .chain(cluster.broker_pool_sizes())
@@ -157,6 +158,12 @@ const STOCK_TRANSACTION_CHECKS: u64 = 15;
 /// consumers, whose retries are timer messages. The setting can cause duplicates: a demoted master keeps retrying, and
 /// writes the message if it is elected again.
 const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
+
+/// Lets a broker rebuild its consume queues from their last flush, however many log files it has written since.
+///
+/// By default, it reads only the last ten. A replica that refills its volume can write more between two flushes. After
+/// a power loss, its queues would then have wrong offsets, and consumers would skip messages.
+const FULL_RECOVERY: (&str, &str) = ("commitLogRecoverMaxNum", "1000000");
 
 /// Drops a consumer's connection after 70 s without a heartbeat, instead of 120 s. Clients send one every 30 s.
 ///

@@ -48,6 +48,11 @@ impl Version {
         self >= Self::new(5, 3, 2)
     }
 
+    /// Returns true when a broker reads `commitLogRecoverMaxNum`. Earlier versions recover any number of files.
+    pub(crate) fn limits_recovery(self) -> bool {
+        self >= Self::new(5, 4, 0)
+    }
+
     /// Returns false for a version newer than those in `cargo xtask e2e acl-versions`. The ACL provider uses RocketMQ's
     /// internal classes, so it could stop such a version from serving clients.
     pub(crate) fn is_tested_with_acl_provider(self) -> bool {

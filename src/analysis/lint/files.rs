@@ -43,7 +43,7 @@ pub struct LintReport {
 ///
 /// # Diagnostics
 ///
-/// For manifests, reports `INVALID_YAML` and the findings of [`lint::check_model`]. For values, reports the diagnostics
+/// For manifests, reports `INVALID_YAML` and the findings of `lint::check_model`. For values, reports the diagnostics
 /// of [`render()`](crate::pipeline::render()), and the findings in the rendered manifests as warnings.
 ///
 /// # Examples

@@ -48,7 +48,7 @@ impl Assessment {
         self.outcome.is_survived() && (self.risks.is_empty() || self.outcome.affects_no_broker())
     }
 
-    /// Returns true when [`Outcome::pause`] was measured in this configuration, with the recommended client settings.
+    /// Returns true when `Outcome::pause` was measured in this configuration, with the recommended client settings.
     pub fn is_pause_measured(&self) -> bool {
         self.is_pause_measured
     }

@@ -88,7 +88,7 @@ pub enum Failure {
     Denied(String),
     /// kubectl exceeded this number of seconds. Also holds its stderr.
     Timeout(u32, String),
-    /// The output exceeds [`MAX_OUTPUT_BYTES`].
+    /// The output exceeds `MAX_OUTPUT_BYTES`.
     TooLarge,
     /// kubectl failed for another reason. Holds its subcommand and its stderr.
     Failed(String, String),

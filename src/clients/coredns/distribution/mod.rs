@@ -94,8 +94,8 @@ impl Distribution {
     ///
     /// # Diagnostics
     ///
-    /// RMQ029 and RMQ030 as in [`super::snippet`]; RMQ040 for an unsupported strategy; RMQ041 to RMQ044 as in
-    /// [`remarks::check_names`].
+    /// RMQ029 and RMQ030 as in `super::snippet`; RMQ040 for an unsupported strategy; RMQ041 to RMQ044 as in
+    /// `remarks::check_names`.
     pub fn custom(
         &self,
         access: &Access,

@@ -101,7 +101,10 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
         // Only a rebuild writes epoch 0.
         progress.onElected(getLastEpoch() == 0);
         timers.onElected();
-        return super.changeToMaster(epoch);
+        long dispatched = store.getReputFromOffset();
+        boolean isElected = super.changeToMaster(epoch);
+        repair.reserveOffsetsFrom(dispatched);
+        return isElected;
     }
 
     @Override
