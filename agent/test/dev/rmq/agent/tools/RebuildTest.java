@@ -436,7 +436,7 @@ public class RebuildTest {
         for (String write : writes) {
             setUp();
             Map<String, String> before = files(stores[2]);
-            Path obstacle = Files.createDirectories(stores[2].resolve(write + ".new"));
+            Path obstacle = Files.createDirectories(stores[2].resolve(write + ".next"));
             try {
                 init(2);
             } catch (IOException expected) {
