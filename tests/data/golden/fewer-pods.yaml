@@ -431,6 +431,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -474,6 +475,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -517,6 +519,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -665,7 +668,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: db84ea26810d05b14d883d10eca7782e
+        rmq.dev/config-checksum: "23320b00c6c3b0441d904cd57cf41ec4"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

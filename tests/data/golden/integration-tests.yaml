@@ -306,6 +306,7 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -436,7 +437,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: f7ef36bb4a72baa977f6580b4673e8cd
+        rmq.dev/config-checksum: "6d5e6eb0124789729369da8ca8a17424"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

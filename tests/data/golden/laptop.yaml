@@ -622,6 +622,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -665,6 +666,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -708,6 +710,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -856,7 +859,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: f6267a8233d6642005908524e7ca695d
+        rmq.dev/config-checksum: "4a56e8c94b677213c853fd69efe4793f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

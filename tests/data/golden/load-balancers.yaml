@@ -687,6 +687,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -732,6 +733,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -777,6 +779,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -1079,7 +1082,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: de3e9b27e3df62af51c15c279611db80
+        rmq.dev/config-checksum: "290e9cb0b5ad64447fbb76619bd54a5f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -655,6 +655,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -698,6 +699,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -741,6 +743,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -889,7 +892,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: f25ca64b7c703157ed5ba219fdc84dba
+        rmq.dev/config-checksum: "8af9e516315ee5760e0afffc06c07f2f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -655,6 +655,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -700,6 +701,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -745,6 +747,7 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -895,7 +898,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "0c17e9b044c0c07c3b18efcfb3c6da39"
+        rmq.dev/config-checksum: "4a1a10515ab87084a9189134aafb73c4"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

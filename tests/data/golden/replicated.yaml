@@ -308,6 +308,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -341,6 +342,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -374,6 +376,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -517,7 +520,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: d3221ff957914a9f540519f003ebc508
+        rmq.dev/config-checksum: b8ccaffc3c739bdb045aa61703823543
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -789,6 +792,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -822,6 +826,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -855,6 +860,7 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -998,7 +1004,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: e98408b046c163378c6d19f1bd6e4dab
+        rmq.dev/config-checksum: "97c254042b0d81c71cf3f7432ca6e4ba"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -306,6 +306,7 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -434,7 +435,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: b5d605ac5a5b28475d7b8fd69a949b98
+        rmq.dev/config-checksum: "54b62d7c3332ef3df7a8f74b1cb0c203"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -622,6 +623,7 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    commitLogRecoverMaxNum=1000000
     deleteWhen=04
     endTransactionThreadPoolNums=24
     fileReservedTime=72
@@ -750,7 +752,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: e64e09a482d9ef5d3c4ece191b696f70
+        rmq.dev/config-checksum: eae8eaf7be0a78aa0710e7f3d2393d53
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

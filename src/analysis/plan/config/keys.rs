@@ -114,6 +114,9 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         )
         .with_guide("move.md")
         .into(),
+        "commitLogRecoverMaxNum" => setting.harmful_if_lowered(Severity::Loss, |_, new| {
+            msg!("Durability is reduced: after a power loss, queues are rebuilt from only {} log files", new)
+        }),
         "configManagerVersion" => {
             unknown(msg!("it changes the format in which topics and consumer offsets are stored"))
         }
@@ -461,7 +464,6 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
             let limit = setting.old_and_new_numbers().map_or(0, |[old, _]| old.saturating_mul(10));
             harmless_if(setting.is_increased_up_to(limit), "fewer requests are rejected under load")
         }
-        "commitLogRecoverMaxNum" => harmless_if(setting.is_increased(), "the value is in the safe range"),
         "waitTimeMillsInAckQueue" if setting.new_number() == Some(1000) => {
             Verdict::Harmless("the value is in the safe range")
         }
