@@ -67,6 +67,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_failover(&new, BROKER_GROUP, &new.advertised_address(&master)?)?;
     guide.run_edited(GUIDE, "rewind", &edits)?;
     idle.ensure_delivered()?;
+    guide.run_edited(GUIDE, "forward", &edits)?;
     std::thread::sleep(GUIDE_WAIT);
     idle.send(QUIET, 1)?;
     ensure_equal_offsets(&new, BROKER_GROUP)?;
