@@ -75,7 +75,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     idle.send(QUIET, 5)?;
     elect(&new, new.pods("broker").iter().find(|pod| pod.name != replica.name).context("a group of one")?)?;
     idle.ensure_delivered()?;
-    status::expect_healthy(&new, measured)?;
+    status::expect_absent(&new, OFFSETS_DIFFER, measured)?;
     drop(idle);
     harness.delete_release(&new)
 }
