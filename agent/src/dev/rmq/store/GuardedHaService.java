@@ -96,15 +96,27 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
 
     @Override
     public boolean changeToMaster(int epoch) throws RocksDBException {
+        if (epoch == getLastEpoch()) {
+            exitForNewEpoch(epoch);
+        }
         acceptsReplicas = true;
         metadata.onElected();
         // Only a rebuild writes epoch 0.
         progress.onElected(getLastEpoch() == 0);
         timers.onElected();
-        long dispatched = store.getReputFromOffset();
-        boolean isElected = super.changeToMaster(epoch);
-        repair.reserveOffsetsFrom(dispatched);
-        return isElected;
+        return super.changeToMaster(epoch);
+    }
+
+    /**
+     * Controllers that stopped together with the master give it its old epoch again. With a new
+     * start offset, replicas would truncate the whole epoch. With the old one, a longer replica
+     * would keep messages that the master has lost. An exit makes the controllers elect.
+     */
+    private static void exitForNewEpoch(int epoch) {
+        System.out.println(
+                "rmq-agent: restarting for a new election: epoch " + epoch + " has been used");
+        // An orderly shutdown would wait for this thread.
+        Runtime.getRuntime().halt(1);
     }
 
     @Override

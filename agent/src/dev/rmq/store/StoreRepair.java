@@ -2,13 +2,9 @@ package dev.rmq.store;
 
 import dev.rmq.agent.DurableFiles;
 
-import org.apache.rocketmq.common.message.MessageExtBrokerInner;
-import org.apache.rocketmq.store.CommitLog;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
-import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.StorePathConfigHelper;
 import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
@@ -89,46 +85,6 @@ final class StoreRepair {
         }
         eraseEntriesFrom(confirmed);
         store.recoverTopicQueueTable();
-    }
-
-    /**
-     * A master that resumes its epoch has not dispatched its unconfirmed messages, so RocketMQ
-     * would assign their queue offsets again. Call this before the master stores a message.
-     */
-    void reserveOffsetsFrom(long start) {
-        CommitLog log = store.getCommitLog();
-        for (long at = start; at < store.getMaxPhyOffset(); ) {
-            SelectMappedBufferResult rest = log.getData(at, false);
-            if (rest == null) {
-                return;
-            }
-            DispatchRequest message =
-                    log.checkMessageAndReturnSize(rest.getByteBuffer(), false, false, false);
-            rest.release();
-            if (!message.isSuccess()) {
-                return;
-            }
-            if (message.getMsgSize() == 0) {
-                at = log.rollNextFile(at);
-            } else {
-                reserveOffset(message);
-                at += message.getMsgSize();
-            }
-        }
-    }
-
-    private void reserveOffset(DispatchRequest message) {
-        MessageExtBrokerInner stored = new MessageExtBrokerInner();
-        stored.setTopic(message.getTopic());
-        stored.setQueueId(message.getQueueId());
-        // The store counts no prepared or rolled back transaction.
-        stored.setSysFlag(message.getSysFlag());
-        long next = store.getMaxOffsetInQueue(message.getTopic(), message.getQueueId(), false);
-        if (next == message.getConsumeQueueOffset()
-                && store.findConsumeQueue(message.getTopic(), message.getQueueId())
-                        instanceof ConsumeQueue) {
-            store.increaseOffset(stored, (short) 1);
-        }
     }
 
     /**

@@ -142,23 +142,6 @@ public class StoreRepairTest {
     }
 
     @Test(timeout = 60_000)
-    public void aMasterReservesTheOffsetsOfItsUnconfirmedMessages() throws Exception {
-        start();
-        replicate(0);
-        confirm();
-        for (int queueId : new int[] {0, 1, 0}) {
-            replicate(queueId);
-        }
-        store.recoverTopicQueueTable();
-        assertEquals(1, store.getMaxOffsetInQueue("orders", 0, false));
-
-        new StoreRepair(store).reserveOffsetsFrom(0);
-
-        assertEquals(3, store.getMaxOffsetInQueue("orders", 0, false));
-        assertEquals(1, store.getMaxOffsetInQueue("orders", 1, false));
-    }
-
-    @Test(timeout = 60_000)
     public void rocketMqSkipsTheFirstUnconfirmedMessage() throws Exception {
         repairs = false;
         start();
