@@ -114,7 +114,7 @@ pub const STEPS: &[Step] = &[
     step("clients", ProveQuick, "the programs of `rmq client` compile in every language", CLIENT_PREREQUISITES, clients::run),
     step("clients-all", ProveAll, "like `clients`, for every test cluster and client location", CLIENT_PREREQUISITES, clients::run_all),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
-    step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm, quotas and ACL", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
+    step("e2e", ProveQuick, "real clusters work with CoreDNS, Helm and ACL", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: a master is deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
     step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),

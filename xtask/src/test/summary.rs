@@ -63,6 +63,13 @@ impl Summary {
 
 impl fmt::Display for Summary {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // The end of a long log may be all that a CI service shows.
+        for StepResult { name, outcome, .. } in &self.steps {
+            match outcome {
+                Outcome::Failed(error) if first_line(error) != error => writeln!(out, "{name}: {error}\n")?,
+                _ => {}
+            }
+        }
         for step_result in &self.steps {
             writeln!(out, "{}", step_result.format_row())?;
         }
@@ -112,7 +119,8 @@ mod tests {
     fn totals_count_every_step_once() {
         let failed = Outcome::Failed("cargo failed\nwith details".into());
         let text = summary(&[Outcome::Passed, failed, skipped(), Outcome::Passed]).to_string();
-        let lines: Vec<&str> = text.lines().collect();
+        let rows = text.strip_prefix("step: cargo failed\nwith details\n\n").unwrap();
+        let lines: Vec<&str> = rows.lines().collect();
         assert_eq!(lines.len(), 5);
         assert_eq!(lines[1], "step                 1.2 s      2.0 s of CPU  FAILED: cargo failed");
         assert_eq!(lines[2], "step                 1.2 s      2.0 s of CPU  skipped: no Go 1.26 or later (install it)");

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, anyhow, ensure};
 use common::process;
 
 use crate::compile;
@@ -26,13 +26,20 @@ pub fn run(args: &[&str]) -> Result<()> {
     compile::compile_tests(&files, output.path())?;
 
     let (newer, oldest): (Vec<_>, Vec<_>) = classes.into_iter().partition(|class| class == STORE_TEST);
-    run_classes(&oldest, &tools::ROCKETMQ, &properties, output.path())?;
-    run_classes(&newer, &tools::DEFAULT_ROCKETMQ, &properties, output.path())
+    let oldest = junit_command(&oldest, &tools::ROCKETMQ, &properties, output.path())?;
+    let newer = junit_command(&newer, &tools::DEFAULT_ROCKETMQ, &properties, output.path())?;
+
+    // The store's tests mostly wait for RocketMQ's shutdown.
+    std::thread::scope(|scope| {
+        let store = scope.spawn(|| newer.map_or(Ok(()), |mut java| process::run_buffered(&mut java)));
+        let others = oldest.map_or(Ok(()), |mut java| process::run(&mut java));
+        others.and(store.join().map_err(|_| anyhow!("the store's tests panicked"))?)
+    })
 }
 
-fn run_classes(classes: &[String], rocketmq: &Tool, properties: &[&str], output: &Path) -> Result<()> {
+fn junit_command(classes: &[String], rocketmq: &Tool, properties: &[&str], output: &Path) -> Result<Option<Command>> {
     if classes.is_empty() {
-        return Ok(());
+        return Ok(None);
     }
 
     let class_path = [tools::JUNIT.fetch_jars()?, rocketmq.fetch_jars()?, vec![output.to_owned()]].concat();
@@ -43,7 +50,8 @@ fn run_classes(classes: &[String], rocketmq: &Tool, properties: &[&str], output:
     // RocketMQ's store unmaps its files through the JDK's internals. Java 8 ignores this variable.
     java.env("JDK_JAVA_OPTIONS", STORE_OPTIONS);
     java.arg("-cp").arg(std::env::join_paths(class_path)?).current_dir(process::project_root());
-    process::run(java.arg("org.junit.runner.JUnitCore").args(classes))
+    java.arg("org.junit.runner.JUnitCore").args(classes);
+    Ok(Some(java))
 }
 
 /// Returns the qualified name and the file of every class whose name ends in `Test`.

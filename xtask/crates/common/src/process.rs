@@ -43,13 +43,18 @@ pub fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Like [`run`], but prints the output at the end, so that it does not mix with that of concurrent commands.
+/// An error contains the end of its stdout.
 pub fn run_buffered(command: &mut Command) -> Result<()> {
+    const ERROR_LINES: usize = 50;
+
     let name = program_name(command);
     let output = command.output().with_context(|| format!("cannot start {name}"))?;
     std::io::stdout().write_all(&output.stdout)?;
     std::io::stderr().write_all(&output.stderr)?;
     if !output.status.success() {
-        bail!("{name} failed: {}", output.status);
+        let printed = String::from_utf8_lossy(&output.stdout);
+        let lines: Vec<&str> = printed.lines().collect();
+        bail!("{name} failed: {}\n{}", output.status, lines[lines.len().saturating_sub(ERROR_LINES)..].join("\n"));
     }
     Ok(())
 }

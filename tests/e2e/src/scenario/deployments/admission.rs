@@ -21,7 +21,7 @@ use crate::testbed::Testbed;
 pub const SCENARIO: Scenario = Scenario {
     name: "admission",
     description: "`rmq plan` predicts which generated changes the quotas and limit ranges of a namespace block",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[],
     run,
 };
