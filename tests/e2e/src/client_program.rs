@@ -145,6 +145,11 @@ impl ClientProgram {
         Ok(Self { journal, child: command.spawn().with_context(|| format!("cannot start {name}"))?, _host: host })
     }
 
+    /// Returns the process that started the client's container.
+    pub fn container_parent(&self) -> u32 {
+        self.child.id()
+    }
+
     /// Closes the program's stdin.
     pub fn stop_sending(&mut self) {
         self.child.stdin = None;

@@ -5,6 +5,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime};
 
 use anyhow::{Context, Result, ensure};
+use nix::sys::signal::{Signal, kill};
 use serde_json::json;
 
 use super::harness::BROKER_GROUP;
@@ -12,6 +13,7 @@ use super::traffic::{ClientKind, Traffic, unix_millis};
 use super::workload::{Client, Part, Workload};
 use super::{deployments, faults, topics};
 use crate::client_program::{ClientProgram, Connection};
+use crate::kubelet::container::first_child_pid;
 use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
@@ -126,6 +128,17 @@ impl<'a> Applications<'a> {
             self.start_program(*part)?;
         }
         Ok(())
+    }
+
+    /// Stops all clients with SIGSTOP while `action` runs.
+    pub fn while_frozen<T>(&self, action: impl FnOnce() -> Result<T>) -> Result<T> {
+        let drivers = self.drivers.iter().map(|java| java.driver().container_parent());
+        let parents = drivers.chain(self.programs.iter().map(|(_, program)| program.container_parent()));
+        let clients: Vec<_> = parents.filter_map(first_child_pid).collect();
+        clients.iter().try_for_each(|pid| kill(*pid, Signal::SIGSTOP))?;
+        let result = action();
+        clients.iter().try_for_each(|pid| kill(*pid, Signal::SIGCONT))?;
+        result
     }
 
     /// Waits until every producer has a new acknowledgement.

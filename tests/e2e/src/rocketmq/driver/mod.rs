@@ -237,6 +237,11 @@ impl Driver {
         Ok(stats)
     }
 
+    /// Returns the process that started the client's container.
+    pub fn container_parent(&self) -> u32 {
+        self.child.id()
+    }
+
     /// Returns the file in which the mixed workload records its history.
     pub fn history_file(&self) -> PathBuf {
         self.dir.join("history.tsv")

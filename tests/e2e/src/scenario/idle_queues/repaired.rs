@@ -6,6 +6,7 @@ use anyhow::{Context, Result};
 
 use super::{OFFSETS_DIFFER, QUIET, refill_replica};
 use crate::helm::parse_objects;
+use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -66,8 +67,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_edited(GUIDE, "elect", &edits)?;
     faults::await_failover(&new, BROKER_GROUP, &new.advertised_address(&master)?)?;
     guide.run_edited(GUIDE, "rewind", &edits)?;
+    guide.ensure_refused(GUIDE, "forward", &edits, "has not finished reading")?;
     idle.ensure_delivered()?;
-    guide.run_edited(GUIDE, "forward", &edits)?;
+    wait_for("idle group", 2 * GUIDE_WAIT, || Ok(guide.run_edited(GUIDE, "forward", &edits).ok()))?;
     std::thread::sleep(GUIDE_WAIT);
     idle.send(QUIET, 1)?;
     ensure_equal_offsets(&new, BROKER_GROUP)?;

@@ -45,7 +45,8 @@ pub(super) fn check(
     measured: &mut Measurements,
 ) -> Result<()> {
     let snapshot_ms = take_snapshot(recovery, disks)?;
-    let release = restore(harness, recovery, measured)?;
+    // The second cluster needs the clients' share of two cores to start.
+    let release = original.while_frozen(|| restore(harness, recovery, measured))?;
     let mut applications = recovery.start_applications(&release, WORKLOAD)?;
     original.await_acknowledgements(TIMEOUT)?;
 

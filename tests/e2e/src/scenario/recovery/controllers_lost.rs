@@ -51,8 +51,9 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     let recovery = Recovery::install(harness, WORKLOAD, &[BROKER_GROUP], "acl.sync=prune,proxy.replicas=1", measured)?;
     let mut applications = recovery.start_applications(&recovery.release, WORKLOAD)?;
 
-    form_an_empty_group(&recovery)?;
-    remove_the_value_halfway(&recovery, &mut applications)?;
+    // Running consumers would store their retries in the empty group, whose volumes are only set aside.
+    applications.while_frozen(|| form_an_empty_group(&recovery).and_then(|()| remove_the_value_halfway(&recovery)))?;
+    await_sends(&recovery, &mut applications)?;
     apply_by_mistake(&recovery, &mut applications)?;
     rebuild_with_interruptions(&recovery, &mut applications)?;
 
@@ -90,7 +91,7 @@ fn form_an_empty_group(recovery: &Recovery) -> Result<()> {
 }
 
 /// Rebuilds from ordinal 0. One of the other stores has the ID that the survivor gets.
-fn remove_the_value_halfway(recovery: &Recovery, applications: &mut Applications) -> Result<()> {
+fn remove_the_value_halfway(recovery: &Recovery) -> Result<()> {
     let (survivor, others) = (broker(0), [broker(1), broker(2)]);
     recovery.apply_value(&survivor, "first")?;
     recovery.forget_group(&[("-bn", "-l -bn")])?;
@@ -117,8 +118,7 @@ fn remove_the_value_halfway(recovery: &Recovery, applications: &mut Applications
     recovery.await_ready(&survivor)?;
     recovery.ensure_only_master(&survivor)?;
     recovery.ensure_kept(&others[0], &survivor, [NOT_HELD, "has never joined"])?;
-    others.iter().try_for_each(|pod| recovery.set_aside(pod))?;
-    await_sends(recovery, applications)
+    others.iter().try_for_each(|pod| recovery.set_aside(pod))
 }
 
 fn apply_by_mistake(recovery: &Recovery, applications: &mut Applications) -> Result<()> {

@@ -40,7 +40,7 @@ const CREDENTIALS: [&str; 2] = ["orders", ORDERS_PASSWORD];
 const JAVA: Part =
     Part(Client::Java, &["normal", "ordered", "delayed", "timer", "transactional", "retried", "dead-lettered"]);
 const DEAD_LETTERS: &str = "%DLQ%mixture-dead-lettered";
-const SEND_INTERVAL: Duration = Duration::from_millis(200);
+const SEND_INTERVAL: Duration = Duration::from_millis(400);
 
 /// A master's preStop hook can take 135 s, and a broker checks an open transaction only every 30 s.
 const TIMEOUT: Duration = Duration::from_mins(4);
