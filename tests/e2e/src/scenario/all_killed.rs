@@ -68,7 +68,9 @@ fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Res
         wait_for("a change of the epochs", RESTART_TIMEOUT, || Ok(Some(epochs()?).filter(|now| *now != before)))?;
     Assertion::OneMaster.check(after.starts_with(&before), || format!("the epochs {before:?} became {after:?}"))?;
 
-    brokers.iter().for_each(|pod| pod.allow_restart());
+    for pod in &brokers {
+        pod.allow_restart();
+    }
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     check_smoke_test(&release)?;
     harness.delete_release(&release)

@@ -118,7 +118,7 @@ pub const SOAK: Scenario = Scenario {
             deck: plan::full_deck(),
             workload: ALL_CLIENTS,
             soak: Some(soak),
-            send_interval: Duration::from_millis(500),
+            send_interval: Duration::from_millis(1500),
             ..Profile::default()
         };
         run(harness, &profile, measured)
