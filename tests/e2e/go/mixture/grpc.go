@@ -16,6 +16,7 @@ import (
 
 const (
 	invisibleTime = 20 * time.Second
+	startTimeout  = 30 * time.Second
 	batchSize     = 16
 )
 
@@ -30,12 +31,20 @@ func (h *history) config() *rocketmq.Config {
 		Credentials: &credentials.SessionCredentials{AccessKey: user, AccessSecret: password}}
 }
 
-// start creates and starts a client. On a busy machine, its first request can time out.
+// start creates and starts a client. On a busy machine, its first request can time out. If that request is the one
+// for its settings, Start never returns.
 func start[T interface{ Start() error }](create func() (T, error)) T {
 	for {
 		client, err := create()
 		must(err)
-		if err = client.Start(); err == nil {
+		started := make(chan error, 1)
+		go func() { started <- client.Start() }()
+		select {
+		case err = <-started:
+		case <-time.After(startTimeout):
+			err = context.DeadlineExceeded
+		}
+		if err == nil {
 			return client
 		}
 		log.Print("cannot start a client: ", err)
