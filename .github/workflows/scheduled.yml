@@ -31,6 +31,7 @@ jobs:
         - e2e argo-cd argo-cd-labels argo-cd-unpinned
         - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak
+        - e2e chaos-soak-others
         - e2e endurance
         - e2e gaps-beside-stock recovery-cost status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml

@@ -8,7 +8,7 @@ use crate::node::NodeMode;
 
 /// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
 const USAGE_FLAGS: &str =
-    "[--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
+    "[--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--send-interval MS] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
 /// The parsed command line.
@@ -75,6 +75,8 @@ pub struct ScenarioInputs {
     pub seed: Option<u64>,
     /// The duration of `chaos-soak`.
     pub minutes: Option<u64>,
+    /// The milliseconds between two sends of each producer in `chaos-soak`, for a slow machine.
+    pub send_interval: Option<u64>,
 }
 
 /// What to do if the API server rejects the update of a StatefulSet.
@@ -104,6 +106,10 @@ impl Options {
                 "--seed" => {
                     let seed = arguments.next().and_then(|text| text.parse().ok());
                     options.inputs.seed = Some(seed.context("--seed takes a whole number")?);
+                }
+                "--send-interval" => {
+                    let millis = arguments.next().and_then(|text| text.parse().ok());
+                    options.inputs.send_interval = Some(millis.context("--send-interval takes milliseconds")?);
                 }
                 "--minutes" => {
                     let minutes = arguments.next().and_then(|text| text.parse().ok());

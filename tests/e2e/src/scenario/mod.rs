@@ -231,6 +231,7 @@ pub const ALL: &[&Scenario] = &[
     &chaos::profiles::UPGRADED,
     &chaos::profiles::UPGRADED_FROM_OLDER,
     &chaos::profiles::SOAK,
+    &chaos::profiles::SOAK_OTHERS,
     &chaos::recovery_cost::SCENARIO,
     &endurance::SCENARIO,
     &proxy_restart::SCENARIO,

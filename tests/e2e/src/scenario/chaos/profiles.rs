@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::plan::{self, Action, Card, Fault, Target};
 use super::run;
-use crate::scenario::harness::BROKER_GROUP;
+use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::two_groups::BROKER_GROUPS;
 use crate::scenario::workload::{Client, Part, Workload};
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
@@ -106,23 +106,18 @@ pub const UPGRADED_FROM_OLDER: Scenario = Scenario {
 
 pub const SOAK: Scenario = Scenario {
     name: "chaos-soak",
-    description: "`chaos` with every client and kind of fault for at least 60 minutes and 60 faults, on Java 8 and on disk",
+    description: "`chaos` with every kind of fault for at least 60 minutes and 60 faults, on Java 8 and on disk",
     tier: RunTier::Named,
-    tools: &[ROCKETMQ_5, Tool::GoProducers, JAVA_GRPC_TOOL, SPRING_TOOL, PYTHON_TOOL, NODE_TOOL, Tool::Java8],
-    run: |harness, measured| {
-        let soak = match harness.inputs.minutes {
-            Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
-            None => Soak { time: Duration::from_hours(1), faults: 60 },
-        };
-        let profile = Profile {
-            deck: plan::full_deck(),
-            workload: ALL_CLIENTS,
-            soak: Some(soak),
-            send_interval: Duration::from_millis(1500),
-            ..Profile::default()
-        };
-        run(harness, &profile, measured)
-    },
+    tools: &[ROCKETMQ_5, Tool::GoProducers, JAVA_GRPC_TOOL, SPRING_TOOL, Tool::Java8],
+    run: |harness, measured| run(harness, &Profile::soaking(harness, USUAL_CLIENTS), measured),
+};
+
+pub const SOAK_OTHERS: Scenario = Scenario {
+    name: "chaos-soak-others",
+    description: "`chaos-soak` with the Java 4.9, Python and Node.js clients",
+    tools: &[ROCKETMQ_5, PYTHON_TOOL, NODE_TOOL, Tool::Java8],
+    run: |harness, measured| run(harness, &Profile::soaking(harness, OTHER_CLIENTS), measured),
+    ..SOAK
 };
 
 const JAVA: Part = Part(
@@ -142,12 +137,9 @@ const USUAL_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC, SPRING]
 /// The topics of the manifests of b9631158. Their brokers do not replicate the sends of Spring 2.2.1.
 const RELEASED_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC]);
 
-const ALL_CLIENTS: Workload = Workload(&[
+/// Two cores cannot run these clients together with the usual ones.
+const OTHER_CLIENTS: Workload = Workload(&[
     JAVA,
-    GO,
-    JAVA_GRPC,
-    GO_GRPC,
-    SPRING,
     Part(Client::Java4, &["normal", "ordered", "delayed", "transactional", "retried", "dead-lettered"]),
     Part(Client::Python, GRPC_KINDS),
     Part(Client::Node, GRPC_KINDS),
@@ -248,6 +240,15 @@ pub(super) struct Profile {
 impl Profile {
     fn upgrading(released: Released) -> Self {
         Self { deck: SHORT_DECK.to_vec(), workload: RELEASED_CLIENTS, released: Some(released), ..Self::default() }
+    }
+
+    fn soaking(harness: &Harness, workload: Workload) -> Self {
+        let soak = match harness.inputs.minutes {
+            Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
+            None => Soak { time: Duration::from_hours(1), faults: 60 },
+        };
+        let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(500));
+        Self { deck: plan::full_deck(), workload, soak: Some(soak), send_interval, ..Self::default() }
     }
 
     pub(super) fn can_age(&self) -> bool {
