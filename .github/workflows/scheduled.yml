@@ -37,6 +37,7 @@ jobs:
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
         - prove page page-applied
+        - prove key-tables corefile-words corefile-mutants
         - prove parity-dist page-dist helm-plugins-dist releases
     runs-on: ubuntu-24.04
     timeout-minutes: 240
