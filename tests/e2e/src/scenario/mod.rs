@@ -316,6 +316,7 @@ pub const ALL: &[&Scenario] = &[
     &disk_lost::SCENARIO,
     &recovery::controllers_lost::SCENARIO,
     &recovery::behind::SCENARIO,
+    &recovery::clone::SCENARIO,
     &tasks::SCENARIO,
     &gitops::lifecycle::ARGO_CD,
     &gitops::label_tracking::SCENARIO,

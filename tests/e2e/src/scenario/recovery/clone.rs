@@ -13,23 +13,33 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::History;
-use crate::scenario::applications::Applications;
 use crate::scenario::chaos::Disks;
 use crate::scenario::gaps::log_note;
 use crate::scenario::guide::values_arguments;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use crate::scenario::traffic::Traffic;
 use crate::scenario::workload::Workload;
-use crate::scenario::{accounts, faults};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, accounts, faults};
 use crate::testbed::BROKERS_PER_GROUP;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "cloned",
+    description: "a clone from a snapshot of one replica has every message that was acknowledged before the snapshot",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| {
+        harness.delete_shared_cluster()?;
+        harness.with_default_dns_cache(|harness| run(harness, measured))
+    },
+};
 
 const NAMESPACE: &str = "staging";
 const CONTENT: &str = "snapcontent-nightly";
 const SNAPSHOT_API: &str = "snapshot.storage.k8s.io/v1";
 const WORKLOAD: Workload = Workload(&[JAVA]);
 
-/// Two cores cannot start a second full cluster beside the first.
-const SMALLER: &str = "namesrv.replicas=1,proxy.enabled=false,toolbox.enabled=false";
+/// Two cores cannot run two full clusters.
+const SMALLER: &str = "acl.sync=prune,namesrv.replicas=1,proxy.enabled=false";
 
 /// A message that is acknowledged later than this before the snapshot is not due yet.
 const PENDING_MS: u64 = 4000;
@@ -37,34 +47,46 @@ const PENDING_MS: u64 = 4000;
 /// Offsets take up to 20 s to reach a replica's disk, and the survivor returns to those that its log covers.
 const REPEATED_MS: u64 = 60_000;
 
-pub(super) fn check(
+fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
+    let disks = Disks::mount(&harness.testbed, &harness.testbed.scratch.path(""))?;
+    let recovery = Recovery::install(harness, WORKLOAD, &[BROKER_GROUP], SMALLER, measured)?;
+    let mut original = recovery.start_applications(&recovery.release, WORKLOAD)?;
+    sleep(Duration::from_millis(REPEATED_MS + 10_000));
+    let snapshot_ms = take_snapshot(&recovery, &disks)?;
+
+    // The second cluster needs the clients' share of two cores.
+    let mut history = std::mem::take(&mut original.history);
+    original.while_frozen(|| check_clone(harness, &recovery, &mut history, snapshot_ms, measured))?;
+    original.history = history;
+    original.await_acknowledgements(TIMEOUT)?;
+    original.verify(TIMEOUT, measured)?;
+    harness.delete_release(&recovery.release)
+}
+
+fn check_clone(
     harness: &Harness,
     recovery: &Recovery,
-    disks: &Disks,
-    original: &mut Applications,
+    original: &mut History,
+    snapshot_ms: u64,
     measured: &mut Measurements,
 ) -> Result<()> {
-    let snapshot_ms = take_snapshot(recovery, disks)?;
-    // The second cluster needs the clients' share of two cores to start.
-    let release = original.while_frozen(|| restore(harness, recovery, measured))?;
+    let release = restore(harness, recovery, measured)?;
     let mut applications = recovery.start_applications(&release, WORKLOAD)?;
-    original.await_acknowledgements(TIMEOUT)?;
-
     ensure_isolated(&release, &recovery.release)?;
     faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     applications.await_acknowledgements(TIMEOUT)?;
 
     let reader = Traffic::connect_to_topic(&release, "normal", &recovery.client()?)?;
-    let count = ensure_stored(&reader, &mut original.history, WORKLOAD, &(0..snapshot_ms))?;
+    let count = ensure_stored(&reader, original, WORKLOAD, &(0..snapshot_ms))?;
     log_note(measured, format!("after a failover, the clone holds all {count} messages from before the image"));
     for topic in ["delayed", "timer"] {
-        let pending = original.history.acknowledged_numbers(topic, &(snapshot_ms - PENDING_MS..snapshot_ms))?.len();
+        let pending = original.acknowledged_numbers(topic, &(snapshot_ms - PENDING_MS..snapshot_ms))?.len();
         Assertion::Coverage.check(pending > 0, || format!("no {topic} message was pending"))?;
         log_note(measured, format!("these include {pending} pending {topic} messages"));
     }
 
-    ensure_offsets_kept(&mut original.history, &mut applications.history, snapshot_ms)?;
+    ensure_offsets_kept(original, &mut applications.history, snapshot_ms)?;
     applications.verify(TIMEOUT, measured)?;
     harness.delete_release(&release)
 }
@@ -72,7 +94,11 @@ pub(super) fn check(
 /// Runs the guide's backup, and does the work of a CSI driver. Returns the time of the image.
 fn take_snapshot(recovery: &Recovery, disks: &Disks) -> Result<u64> {
     let testbed = &recovery.release.testbed;
-    recovery.guide.run_edited("docs/guides/backup.md", "snapshot", &[])?;
+
+    // The guide takes any broker that is in sync. A replica is the harder case.
+    let (_, master) = faults::await_master(&recovery.release, BROKER_GROUP)?;
+    let last_replica = format!("grep -vx {} | tail -n 1", master.name);
+    recovery.guide.run_edited("docs/guides/backup.md", "snapshot", &[("tail -n 1", &last_replica)])?;
     let snapshot = testbed.client().list(SNAPSHOT_API, "VolumeSnapshot", None)?.pop().context("no snapshot")?;
     let claim = snapshot["spec"]["source"]["persistentVolumeClaimName"].as_str().unwrap_or_default();
     let replica = recovery.release.pod(claim.trim_start_matches("store-"))?;
@@ -100,7 +126,7 @@ fn take_snapshot(recovery: &Recovery, disks: &Disks) -> Result<u64> {
 
 fn restore(harness: &Harness, recovery: &Recovery, measured: &mut Measurements) -> Result<Release> {
     let mut arguments: Vec<&str> = recovery.release.render_arguments().iter().map(String::as_str).collect();
-    arguments.extend(["--set", SMALLER]);
+    arguments.extend(["--set", "toolbox.enabled=false"]);
     let mut release = Release::prepare(&harness.testbed, NAMESPACE, &arguments, |_| Ok(()))?;
     accounts::add_secrets(&release, &recovery.authority)?;
     recovery.step("volume", &[("CONTENT", CONTENT)])?;
@@ -139,6 +165,7 @@ fn ensure_isolated(clone: &Release, original: &Release) -> Result<()> {
 /// The clone's consumers must not start from the beginning.
 fn ensure_offsets_kept(original: &mut History, clone: &mut History, snapshot_ms: u64) -> Result<()> {
     let old = original.acknowledged_numbers("normal", &(0..snapshot_ms - REPEATED_MS))?;
+    Assertion::Coverage.check(!old.is_empty(), || "no message is old enough".to_owned())?;
     let repeated = old.intersection(&clone.consumed_numbers("normal")?).count();
     Assertion::ConsumerOffsetsKept.check(repeated == 0, || format!("the clone repeats {repeated} old messages"))
 }

@@ -1,4 +1,4 @@
-//! All controllers lose their volumes twice, and the rebuilt group is then cloned.
+//! All controllers lose their volumes twice.
 
 use std::fs;
 use std::time::Duration;
@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::{AHEAD, JAVA, PAGE, Recovery, TIMEOUT, broker, clone, ensure_stored, now_ms, store_of};
+use super::{AHEAD, JAVA, PAGE, Recovery, TIMEOUT, broker, ensure_stored, now_ms, store_of};
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
@@ -26,7 +26,7 @@ use crate::tools::Tool;
 pub const SCENARIO: Scenario = Scenario {
     name: "rebuilt",
     description: "docs/guides/recover.md: a group is rebuilt twice after all controllers' volumes are lost, despite \
-            interruptions and an operator's mistakes, and a snapshot of it is cloned",
+            interruptions and an operator's mistakes",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Mixture("java-grpc")],
     run: |harness, measured| {
@@ -47,7 +47,7 @@ const NOT_HELD: &str = "no such container";
 const COPY_BYTES_PER_SECOND: u32 = 100_000;
 
 fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
-    let disks = Disks::mount(&harness.testbed, &harness.testbed.scratch.path(""))?;
+    let _disks = Disks::mount(&harness.testbed, &harness.testbed.scratch.path(""))?;
     let recovery = Recovery::install(harness, WORKLOAD, &[BROKER_GROUP], "acl.sync=prune,proxy.replicas=1", measured)?;
     let mut applications = recovery.start_applications(&recovery.release, WORKLOAD)?;
 
@@ -62,7 +62,6 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     log_note(measured, format!("after two rebuilds, the topics hold all {count} acknowledged messages"));
     drop(reader);
 
-    clone::check(harness, &recovery, &disks, &mut applications, measured)?;
     applications.verify(TIMEOUT, measured)?;
     harness.delete_release(&recovery.release)
 }

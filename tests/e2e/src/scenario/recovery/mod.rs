@@ -1,7 +1,7 @@
 //! Runs docs/guides/recover.md with ACL and TLS, while clients send every kind of message.
 
 pub mod behind;
-mod clone;
+pub mod clone;
 pub mod controllers_lost;
 
 use std::collections::BTreeSet;
