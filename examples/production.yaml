@@ -4,7 +4,7 @@ mode: controller
 version: 5.5.0
 zones: 3
 
-# rmq checks that the volumes hold this load for the whole retention period (72 hours).
+# rmq checks that the volumes hold a backlog of 72 hours at this load.
 traffic: {perSecond: 200, size: 1Ki}
 broker:
   persistence:

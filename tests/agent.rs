@@ -113,15 +113,11 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
 }
 
 #[test]
-fn agent_config_map_is_rendered_only_if_a_pod_mounts_it() {
+fn agent_config_map_is_rendered_only_with_the_agent() {
     for (values, is_needed) in [
         ("mode: controller\n", true),
-        ("mode: replicated\n", true),
-        ("mode: standalone\n", false),
-        ("mode: standalone\nbroker: {groups: 2}\n", true),
-        ("mode: standalone\nbroker: {groups: 2}\ntoolbox: {enabled: false}\n", false),
-        ("mode: standalone\nproxy: {enabled: true}\n", true),
-        ("mode: standalone\ntopics: [{name: orders}]\n", true),
+        ("mode: standalone\nbroker: {deleteUnconsumed: true}\n", true),
+        ("mode: standalone\nagent: {enabled: false}\n", false),
         (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{NAMESRV_JOIN_VALUES}"), true),
     ] {
         let objects = render_valid(values).objects;
@@ -149,7 +145,7 @@ fn javaagent_option_includes_election_only_if_the_coordinator_elects() {
 fn controllers_load_the_agent_and_pass_it_the_log_format() {
     for (values, workload, loads_agent) in [
         ("", "rocketmq-controller", true),
-        ("", "rocketmq-namesrv", false),
+        ("agent: {enabled: false}", "rocketmq-namesrv", false),
         ("controller: {placement: namesrv}", "rocketmq-namesrv", true),
         ("agent: {enabled: false}", "rocketmq-controller", false),
     ] {
@@ -165,10 +161,10 @@ fn controllers_load_the_agent_and_pass_it_the_log_format() {
 #[test]
 fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
     let only = |selector: &str| expect_manifests(render_only(ALL_COMPONENTS_VALUES, &[selector.to_owned()])).objects;
-    for selector in ["broker", "broker-g1", "controller", "proxy", "toolbox", "topics"] {
+    for selector in ["broker", "broker-g1", "controller", "namesrv", "proxy", "toolbox", "topics"] {
         assert_mounts_resolve(&only(selector));
     }
-    for selector in ["namesrv", "smoke-test", "StatefulSet/rocketmq-broker"] {
+    for selector in ["smoke-test", "StatefulSet/rocketmq-broker"] {
         assert!(find_agent_config_map(&only(selector)).is_none(), "{selector}");
     }
 }

@@ -129,14 +129,11 @@ fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
 }
 
 #[test]
-fn with_proxies_a_broker_keeps_an_open_transaction_for_an_hour() {
+fn a_broker_keeps_an_open_transaction_unless_the_values_limit_its_checks() {
     for (values, expected) in [
-        ("{}", &[][..]),
-        ("proxy: {enabled: true}", &["120"]),
-        ("{proxy: {enabled: true}, mode: standalone, agent: {enabled: false}}", &["120"]),
-        ("{proxy: {enabled: true}, broker: {config: {transactionCheckInterval: 6000}}}", &["600"]),
-        ("{proxy: {enabled: true}, broker: {config: {transactionCheckInterval: 3600000}}}", &["15"]),
-        ("{proxy: {enabled: true}, broker: {config: {transactionCheckMax: 3}}}", &["3"]),
+        ("{}", ["2147483647"]),
+        ("{mode: dledger, agent: {enabled: false}}", ["2147483647"]),
+        ("broker: {config: {transactionCheckMax: 3}}", ["3"]),
     ] {
         assert_eq!(rendered_setting(values, "transactionCheckMax"), expected, "{values}");
     }
@@ -202,7 +199,13 @@ fn timer_roll_window_shrinks_to_fit_a_short_retention() {
         ("5.5.0", "fileReservedTime: 4, timerPrecisionMs: 100", &["72000"]),
         ("5.5.0", "fileReservedTime: 12, timerRollWindowSlot: 172800", &["172800"]),
     ] {
-        assert_eq!(broker_setting(version, config, "timerRollWindowSlot"), expected, "{version} {config}");
+        let values = format!(
+            "{{mode: standalone, version: {version}, broker: {{deleteUnconsumed: true, config: {{{config}}}}}}}"
+        );
+        assert_eq!(rendered_setting(&values, "timerRollWindowSlot"), expected, "{version} {config}");
+        // The agent's cleaner copies pending timers instead.
+        let is_explicit = config.contains("timerRollWindowSlot");
+        assert_eq!(broker_setting(version, config, "timerRollWindowSlot").is_empty(), !is_explicit, "{config}");
     }
 }
 

@@ -132,7 +132,7 @@ fn a_setting_is_harmless_only_for_checked_values() {
         ("config: {maxMessageSize: 8388608, sendMessageThreadPoolNums: 64}", "unknown"),
         ("config: {transactionCheckInterval: 60000}", "restart"),
         ("config: {transactionCheckInterval: 60}", "unknown"),
-        ("config: {fileReservedTime: 720, cleanFileForciblyEnable: false}", "unknown"),
+        ("config: {fileReservedTime: 720, cleanFileForciblyEnable: false}", "restart"),
         ("podAnnotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: 'false'}", "restart"),
     ] {
         assert_eq!(plan("{}", &format!("broker: {{{broker}}}")), expected, "{broker}");

@@ -28,8 +28,8 @@ version: "5.5.0"
 # # servers and the proxies across. Surviving a zone outage requires 3. If unset, zones are ignored.
 # # Existing volumes stay in their zone: see docs/guides/zones.md.
 # # zones: 3
-# # The expected load. `rmq` warns if the volumes cannot hold it for the whole retention period. It
-# # does not change the manifests. See docs/sizing.md.
+# # The expected load. `rmq` reports how long a backlog of it the volumes hold. It does not change the
+# # manifests. See docs/sizing.md.
 # # traffic: {perSecond: 50, size: 1Ki}
 
 # # Container image settings.
@@ -67,8 +67,8 @@ version: "5.5.0"
 #     # The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static
 #     # volumes without a class. See docs/storage.md.
 #     storageClass: ""
-#     # The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even
-#     # unconsumed ones. Set `traffic` to calculate the size that you need.
+#     # The size of each broker's volume. If unconsumed messages fill 85% of it, the broker rejects
+#     # new ones. Set `traffic` to calculate how long a backlog it holds.
 #     size: 20Gi
 
 # # The controllers, which elect a new master when a master fails. Only used with `mode: controller`.

@@ -1,5 +1,6 @@
 //! Which Pods run the Java agent (`agent/`), and where they mount it.
 
+use super::retention::RESERVED_HOURS_KEY;
 use super::{Cluster, Fact, Role, naming};
 use crate::values::{Agent, Mode};
 use crate::yaml::Node;
@@ -13,6 +14,11 @@ pub(crate) const MIN_HEAP_MIB: u64 = 16;
 /// The broker.conf line that declares the replication guard. RocketMQ does not use the key, but returns it with its
 /// config. The agent replaces the value, so `rmq status` can tell a guard that never loaded from an unwanted one.
 pub(crate) const GUARD_MARKER: (&str, &str) = ("rmqReplicationGuard", "expected");
+
+/// Returns true for a broker.conf line that `rmq` renders for the agent, and that RocketMQ ignores.
+pub(crate) fn is_agent_setting(key: &str, value: &str) -> bool {
+    (key, value) == GUARD_MARKER || key == RESERVED_HOURS_KEY
+}
 
 impl Cluster {
     /// Returns the `agent` section of the values. It is `None` only for a cluster that was not resolved from values.
@@ -51,23 +57,16 @@ impl Cluster {
 
     /// Returns true if the Pods of a role use the Java agent's files, from a ConfigMap or from the image.
     pub(crate) fn mounts_agent(&self, role: Role) -> bool {
-        // `joined` lists the name servers of another RocketMQ cluster (`namesrv.join`).
-        let joins_other_cluster = !self.name_servers.joined.is_empty();
         match role {
             _ if !self.has_agent() => false,
-            Role::Broker => self.loads_agent_in_brokers() || joins_other_cluster,
+            Role::Broker => true,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some() || self.acl_sync().is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
-            Role::NameServer => self.has_embedded_controllers(),
+            Role::NameServer => !self.shares_name_servers(),
             Role::Controller => self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some()),
             Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
-    }
-
-    /// Returns true if brokers have the option `-javaagent`. With the ACL sync, they need its classes in every mode.
-    pub(crate) fn loads_agent_in_brokers(&self) -> bool {
-        self.has_broker_agent() || self.has_agent() && self.acl_sync().is_some()
     }
 
     /// Returns true if the agent reports the brokers' health and stops them. RocketMQ 4 reports no replication status to it.

@@ -332,6 +332,8 @@ pub struct Brokers {
     pub(crate) persistence: Fact<Persistence>,
     /// The size of each broker's PVC in bytes, if the persistence type is `claim`.
     pub(crate) claim_size: Option<Fact<u64>>,
+    /// Whether the values ask for RocketMQ's own retention, which ignores consumers.
+    pub(crate) deletes_unconsumed: bool,
     /// The Pod anti-affinity between the brokers of a group.
     pub(crate) anti_affinity: Fact<AntiAffinity>,
     /// Whether a config change restarts the brokers.

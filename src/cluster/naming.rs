@@ -32,6 +32,9 @@ pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
+/// The agent's main class, which starts a name server.
+pub(crate) const AGENT_MAIN_CLASS: &str = "dev.rmq.agent.Launcher";
+
 /// Marks the Pods of servers that would load the agent, but have `agent.enabled: false`.
 pub(crate) const NO_AGENT_ANNOTATION: &str = "rmq.dev/agent-disabled";
 

@@ -1,7 +1,8 @@
 //! Calculates how long a broker's volume keeps messages, and how much a broker deletes when the volume fills up.
 //!
-//! Above a disk usage limit, a broker deletes a batch of its oldest commit log files, regardless of their age and of
-//! consumer offsets. It does not check the usage again within the batch. docs/sizing.md explains the formulas.
+//! The agent's cleaner deletes only consumed messages, and rejects new ones on a full disk. RocketMQ's own cleaner
+//! runs with `broker.deleteUnconsumed`. Above a disk usage limit, it deletes a batch of the oldest commit log files,
+//! regardless of their age and of consumer offsets. docs/sizing.md explains the formulas.
 //!
 //! Sources, in RocketMQ 5.5.0: `DefaultMessageStore.CleanCommitLogService`, `MappedFileQueue.deleteExpiredFileByTime`
 //! and `MessageExtEncoder.calMsgLength`.
@@ -12,6 +13,20 @@ use crate::values::{Mode, PersistenceType};
 
 /// The broker.conf key for the number of files that one deletion removes.
 pub(crate) const BATCH_KEY: &str = "deleteFileBatchMax";
+
+/// The broker.conf key that enables the agent's cleaner. Its value is the user's `fileReservedTime`.
+pub(crate) const RESERVED_HOURS_KEY: &str = "rmqReservedHours";
+
+/// The settings that turn RocketMQ's cleaner off, so that a broker whose agent fails deletes nothing. No file is a
+/// hundred years old.
+pub(crate) const STOCK_CLEANER_OFF: [(&str, &str); 2] =
+    [("cleanFileForciblyEnable", "false"), ("fileReservedTime", "876000")];
+
+/// The disk usage, in percent, at which the agent rejects new messages.
+pub(crate) const FULL_PERCENT: u64 = 85;
+
+/// The longest default delay of a retry, in seconds. A message that waits for its retry holds the log.
+pub(crate) const LONGEST_RETRY_SECONDS: u64 = 7200;
 
 /// The default of `deleteFileBatchMax`. RocketMQ 4.9 and DLedger always use this batch size.
 const DEFAULT_BATCH_FILES: u64 = 10;
@@ -33,15 +48,17 @@ pub(crate) struct Retention {
     pub(crate) volume_bytes: u64,
     /// False for `hostPath` and `emptyDir` volumes, which share the node's disk.
     pub(crate) is_volume_size_known: bool,
+    /// True with the agent's cleaner.
+    pub(crate) keeps_unconsumed: bool,
     /// `fileReservedTime`.
     pub(crate) hours: u64,
-    /// The disk usage, in percent, above which a broker deletes files that have not expired.
+    /// The disk usage, in percent, above which a broker deletes unconsumed messages, or else rejects new ones.
     pub(crate) limit_percent: u64,
     /// `mappedFileSizeCommitLog`.
     pub(crate) file_bytes: u64,
     /// The number of commit log files that one deletion removes.
     pub(crate) batch_files: u64,
-    /// False on RocketMQ 4.9 and with DLedger, which ignore `deleteFileBatchMax`.
+    /// False for the agent's cleaner, RocketMQ 4.9 and DLedger, which ignore `deleteFileBatchMax`.
     pub(crate) is_batch_configurable: bool,
 }
 
@@ -58,22 +75,31 @@ impl Retention {
         let batch_files = number(BATCH_KEY).unwrap_or(files_in_tenth_of_volume.min(DEFAULT_BATCH_FILES)).max(1);
         // Brokers that ignore the batch size key also ignore the key for the disk usage limit.
         let limit_percent = if is_batch_configurable { number("diskSpaceCleanForciblyRatio") } else { None };
-        Self {
+        let stock = Self {
             volume_bytes,
             is_volume_size_known: matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),
+            keeps_unconsumed: false,
             hours: number("fileReservedTime").unwrap_or(72),
             limit_percent: limit_percent.unwrap_or(85).clamp(30, 85),
             file_bytes,
             batch_files: if is_batch_configurable { batch_files } else { DEFAULT_BATCH_FILES },
             is_batch_configurable,
-        }
+        };
+        if cluster.keeps_unconsumed() { stock.with_agent(stock.hours) } else { stock }
+    }
+
+    /// Returns the settings of the agent's cleaner, which deletes one file at a time.
+    pub(crate) fn with_agent(self, hours: u64) -> Self {
+        let limit_percent = FULL_PERCENT;
+        Self { keeps_unconsumed: true, hours, limit_percent, batch_files: 1, is_batch_configurable: false, ..self }
     }
 
     /// Returns the `deleteFileBatchMax` that `rmq` adds to broker.conf. Returns `None` if the user sets the key, or if
     /// RocketMQ's default already deletes at most a tenth of the volume.
     pub(crate) fn derived_batch_files(cluster: &Cluster) -> Option<u64> {
-        let files = Self::new(cluster).batch_files;
-        (files < DEFAULT_BATCH_FILES && cluster.brokers.config_entry(BATCH_KEY).is_none()).then_some(files)
+        let Self { batch_files, is_batch_configurable, .. } = Self::new(cluster);
+        let is_needed = is_batch_configurable && batch_files < DEFAULT_BATCH_FILES;
+        (is_needed && cluster.brokers.config_entry(BATCH_KEY).is_none()).then_some(batch_files)
     }
 
     /// Returns the bytes of messages that the volume holds when deletion starts.
@@ -104,6 +130,12 @@ impl Retention {
         (bytes_per_second > self.max_bytes_per_second()).then(|| kept_bytes / bytes_per_second)
     }
 
+    /// Returns for how many seconds a consumer group can stop before the agent rejects messages. The oldest file stays
+    /// as long as one of its messages is unconsumed.
+    pub(crate) fn backlog_seconds(self, bytes_per_second: u64) -> u64 {
+        self.capacity_bytes().saturating_sub(self.file_bytes) / bytes_per_second.max(1)
+    }
+
     /// Returns the recommended volume size for a write rate, in GiB, rounded up to two significant digits.
     ///
     /// The messages of one retention period fill two thirds of that volume, which leaves room for growth.
@@ -131,6 +163,11 @@ fn two_digit_step(number: u64) -> u64 {
 }
 
 impl Cluster {
+    /// Returns true if brokers keep a message until it is consumed, which needs the agent.
+    pub(crate) fn keeps_unconsumed(&self) -> bool {
+        self.has_agent() && !self.brokers.deletes_unconsumed
+    }
+
     /// Returns the size of one message body in bytes: `traffic.size`, which defaults to 1 KiB.
     pub(crate) fn message_bytes(&self) -> u64 {
         self.brokers.persistence.traffic.as_ref().map_or(1024, |traffic| traffic.size.units())
@@ -181,6 +218,7 @@ mod tests {
         Retention {
             volume_bytes: volume_gibibytes * GIB,
             is_volume_size_known: true,
+            keeps_unconsumed: false,
             hours: 72,
             limit_percent: 85,
             file_bytes: GIB,

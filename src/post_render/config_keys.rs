@@ -7,7 +7,7 @@ use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Image, Inventory, ObjectPath};
 use crate::analysis::lint;
 use crate::cluster::Role;
-use crate::cluster::agent::GUARD_MARKER;
+use crate::cluster::agent::is_agent_setting;
 use crate::diagnostic::{Message, msg, nearest};
 use crate::k8s::documents::Object;
 use crate::rocketmq::Version;
@@ -202,7 +202,7 @@ fn choose_action(
     name: &str,
     value: &str,
 ) -> EntryAction {
-    if (name, value) == GUARD_MARKER {
+    if is_agent_setting(name, value) {
         return EntryAction::Keep;
     }
     let excerpt: String = lint::redacted_key(name, value).chars().take(80).collect();

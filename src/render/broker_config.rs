@@ -7,7 +7,7 @@ use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::config::MIXED_TOPICS_KEY;
 use crate::cluster::model::WriteQuorum;
-use crate::cluster::retention::{BATCH_KEY, Retention};
+use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY, Retention, STOCK_CLEANER_OFF};
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
@@ -99,6 +99,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .into_iter()
         .flatten()
         .copied()
+        .chain(retry_topic_settings(cluster).iter().copied())
         .chain(cluster.default_flush_type())
         .chain(cluster.version.limits_recovery().then_some(FULL_RECOVERY))
         .chain((*cluster.mode == Mode::Controller).then_some(CONSUMER_EXPIRY))
@@ -109,11 +110,14 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
     settings.extend(timer_roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
-    settings.extend(transaction_checks(cluster).map(|checks| ("transactionCheckMax".to_owned(), checks.to_string())));
 
     settings.extend(BuiltinMetrics::for_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
         settings.insert(entry.key.value.clone(), entry.value.value.clone());
+    }
+    if cluster.keeps_unconsumed() {
+        settings.insert(RESERVED_HOURS_KEY.to_owned(), Retention::new(cluster).hours.to_string());
+        settings.extend(STOCK_CLEANER_OFF.map(|(key, value)| (key.to_owned(), value.to_owned())));
     }
     settings
 }
@@ -130,27 +134,26 @@ pub(super) fn shared_acl_settings(cluster: &Cluster, role: Role) -> Vec<(&'stati
     settings
 }
 
+/// Returns the settings that give each gRPC consumer group retry topics of its own.
+///
+/// By default, group `a` on topic `b_c` and group `a_b` on topic `c` share `%RETRY%a_b_c`. The agent moves the retries
+/// out of such topics. Without it, consumers must go on reading them.
+fn retry_topic_settings(cluster: &Cluster) -> &'static [(&'static str, &'static str)] {
+    match (cluster.version.has_unique_retry_topics(), cluster.has_agent()) {
+        (false, _) => &[],
+        (true, false) => &[("enableRetryTopicV2", "true")],
+        (true, true) => &[("enableRetryTopicV2", "true"), ("retrieveMessageFromPopRetryTopicV1", "false")],
+    }
+}
+
 /// Returns a shorter `timerRollWindowSlot` if timer messages would otherwise expire before they are due.
 fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
     let timer = TimerConfig::new(|key| cluster.brokers.config_number(key));
-    if !cluster.version.is_v5() || timer.rolls_within_retention() {
+    if !cluster.version.is_v5() || cluster.keeps_unconsumed() || timer.rolls_within_retention() {
         return None;
     }
     timer.safe_roll_window_slots()
 }
-
-/// Returns how often a broker checks an open transaction before it discards it, if the cluster has proxies.
-///
-/// The broker counts a check even if no producer receives it. After each proxy restart, a Go producer receives none for
-/// up to 5 minutes, and a Python producer for up to 10. RocketMQ's default of 15 checks lasts only 7.5 minutes.
-fn transaction_checks(cluster: &Cluster) -> Option<u64> {
-    cluster.proxies.as_ref()?;
-    let interval_millis: u64 = cluster.broker_setting("transactionCheckInterval")?.trim().parse().ok()?;
-    Some(OPEN_TRANSACTION_MILLIS.checked_div(interval_millis)?.max(STOCK_TRANSACTION_CHECKS))
-}
-
-const OPEN_TRANSACTION_MILLIS: u64 = 3_600_000;
-const STOCK_TRANSACTION_CHECKS: u64 = 15;
 
 /// Makes a broker retry writing a due timer (delayed) message until it succeeds.
 ///
@@ -179,11 +182,13 @@ const ACK_QUEUE_WAIT: (&str, &str) = ("waitTimeMillsInAckQueue", "1000");
 /// The broker.conf keys that every broker gets, to replace a harmful default or to make a setting explicit.
 ///
 /// A misspelt topic name must not create a topic. The default send queue timeout of 200 ms rejects sends at every disk
-/// stall. Retention is three days, and files are deleted at 04:00 in the configured time zone.
-const COMMON_BROKER_SETTINGS: [(&str, &str); 4] = [
+/// stall. Retention is three days, and files are deleted at 04:00 in the configured time zone. A broker counts
+/// the checks of an open transaction even if they reach no producer, and would discard it after 15.
+const COMMON_BROKER_SETTINGS: [(&str, &str); 5] = [
     ("autoCreateTopicEnable", "false"),
     ("deleteWhen", "04"),
     ("fileReservedTime", "72"),
+    ("transactionCheckMax", "2147483647"),
     ("waitTimeMillsInSendQueue", "1000"),
 ];
 

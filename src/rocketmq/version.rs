@@ -48,6 +48,11 @@ impl Version {
         self >= Self::new(5, 3, 2)
     }
 
+    /// Returns true when a broker reads `enableRetryTopicV2`.
+    pub(crate) fn has_unique_retry_topics(self) -> bool {
+        self >= Self::new(5, 2, 0)
+    }
+
     /// Returns true when a broker reads `commitLogRecoverMaxNum`. Earlier versions recover any number of files.
     pub(crate) fn limits_recovery(self) -> bool {
         self >= Self::new(5, 4, 0)

@@ -241,7 +241,7 @@ impl StarterWriter {
     }
 
     /// Writes `broker.config`: a commented-out example, or in `dledger` mode a smaller commit log file size.
-    /// DLedger always deletes ten commit log files at once, so large files would delete too many messages.
+    /// With `deleteUnconsumed`, DLedger deletes ten commit log files at once, and the file size can never change.
     fn write_config(&mut self) {
         if self.mode != Mode::Dledger {
             self.write_field("# ", "broker.config", "{fileReservedTime: 72}");

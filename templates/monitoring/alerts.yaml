@@ -77,8 +77,52 @@
   summaryZh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 ${fullPercent}% 时 Broker 不再接收消息。"
   command: kubectl -n ${namespace} describe pvc {{ $labels.persistentvolumeclaim }}
 
-# In a new store, every message is young. The next two alerts therefore also require evidence of deletion: the oldest
-# message became younger, or the disk is filling up.
+# The gauge also covers consumer groups without consumers. The labels omit `pod`, so that a failover keeps the alert.
+- name: RocketMQBacklogFillsDisk
+  severity: warning
+  for: 2m
+  query: max by (kind, consumer_group, topic) (max_over_time(${heldGauge}{${job}}[${window}])) >= 50
+  summary: "The {{ $labels.kind }} messages of consumer group {{ $labels.consumer_group }} in topic {{ $labels.topic }} hold {{ $value }}% of a broker's room: it rejects new messages at 100%."
+  summaryZh: 消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 中的 {{ $labels.kind }} 消息占用了某个 Broker {{ $value }}% 的可用空间：达到 100% 时它会拒绝新消息。
+  command: ${diagnosisCommand}
+
+- name: RocketMQBacklogFillsDisk
+  severity: critical
+  for: 1m
+  query: max by (kind, consumer_group, topic) (max_over_time(${heldGauge}{${job}}[${window}])) >= 80
+  summary: "The {{ $labels.kind }} messages of consumer group {{ $labels.consumer_group }} in topic {{ $labels.topic }} hold {{ $value }}% of a broker's room: it rejects new messages at 100%."
+  summaryZh: 消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 中的 {{ $labels.kind }} 消息占用了某个 Broker {{ $value }}% 的可用空间：达到 100% 时它会拒绝新消息。
+  command: ${diagnosisCommand}
+
+# The gauge is absent if the cleaner was never loaded.
+- name: RocketMQCleanerStalled
+  severity: warning
+  for: 10m
+  query: |-
+    max by (pod) (up{${job}, container="broker"} == 1)
+    unless on (pod) ${cleanerGauge}{${job}} < 120
+  summary: "The cleaner of broker {{ $labels.pod }} does not work: no message is deleted, so its disk will fill up."
+  summaryZh: Broker {{ $labels.pod }} 的清理器没有工作：不会删除任何消息，磁盘将被写满。
+  command: ${diagnosisCommand}
+
+- name: RocketMQDeadLetters
+  severity: warning
+  for: 5m
+  query: sum by (consumer_group) (max_over_time(${deadLetterGauge}{${job}}[${window}])) > 0
+  summary: "Consumer group {{ $labels.consumer_group }} has unread dead letters: its application failed to process these messages."
+  summaryZh: 消费组 {{ $labels.consumer_group }} 有未读的死信：应用未能处理这些消息。
+  command: ${diagnosisCommand}
+
+- name: RocketMQTransactionOpen
+  severity: warning
+  for: 5m
+  query: max by (pod) (max_over_time(${transactionGauge}{${job}}[${window}])) > 3600
+  summary: "A transaction on broker {{ $labels.pod }} has been open for {{ $value | humanizeDuration }}: no producer commits it or rolls it back."
+  summaryZh: Broker {{ $labels.pod }} 上有事务已持续 {{ $value | humanizeDuration }} 未结束：没有生产者提交或回滚它。
+  command: ${diagnosisCommand}
+
+# The next two alerts are for `broker.deleteUnconsumed`. In a new store, every message is young, so they also require
+# evidence of deletion: the oldest message became younger, or the disk is filling up.
 - name: RocketMQUnconsumedNearDeletion
   severity: critical
   for: 1m

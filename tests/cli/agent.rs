@@ -112,7 +112,7 @@ fn plan_reports_a_missing_or_pruned_jar() {
 fn only_names_the_shared_objects_that_it_adds() {
     assert!(run(&["render", "--only", "broker"], "{}").stderr.contains("components share: rocketmq-agent-"));
     assert_eq!(run(&["render", "--only", "broker,agent"], "{}").stderr, "");
-    assert_eq!(run(&["render", "--only", "namesrv"], "{}").stderr, "");
+    assert_eq!(run(&["render", "--only", "smoke-test"], "{}").stderr, "");
 }
 
 #[test]

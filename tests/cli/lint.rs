@@ -50,7 +50,8 @@ fn manifests_in_several_files_are_linted_together() {
     let config_map = "out/ConfigMap-rocketmq-broker-config-controller-v2.yaml";
     let stateful_set = "out/StatefulSet-rocketmq-broker.yaml";
     // Inject an invalid value (RMQ303) and an unknown key (RMQ302) whose value is a secret.
-    let faulty = dir.read(config_map).replace("fileReservedTime=72", "fileReservedTime=3 days\n    aclSecret=s3cr3t");
+    let faulty =
+        dir.read(config_map).replace("fileReservedTime=876000", "fileReservedTime=3 days\n    aclSecret=s3cr3t");
     std::fs::write(dir.path().join(config_map), faulty).unwrap();
     let output = rmq(["lint", config_map, stateful_set]).current_dir(dir.path()).run();
     assert_eq!(output.code, 1, "{}", output.stderr);

@@ -1,4 +1,4 @@
-//! `traffic`, and the number of files that a broker deletes at once.
+//! What brokers keep, `traffic`, and the number of files that RocketMQ's cleaner deletes at once.
 
 use crate::rmq;
 
@@ -8,6 +8,45 @@ fn render(settings: &str) -> String {
 
 fn lines_with<'a>(text: &'a str, part: &str) -> Vec<&'a str> {
     text.lines().map(str::trim).filter(|line| line.contains(part)).collect()
+}
+
+/// A broker whose agent fails to load must delete nothing, so RocketMQ's cleaner is off in the config itself.
+#[test]
+fn only_the_agent_deletes_messages_unless_the_values_choose_otherwise() {
+    let modes = ["controller", "replicated", "standalone", "dledger", "standalone,version=4.9.7"];
+    for mode in modes {
+        for (choice, hours, keeps) in [
+            ("", 72, true),
+            (",broker.config.fileReservedTime=1", 1, true),
+            (",broker.deleteUnconsumed=true", 72, false),
+            (",agent.enabled=false,broker.config.fileReservedTime=5", 5, false),
+        ] {
+            let manifests = render(&format!("mode={mode}{choice}"));
+            let setting = |key| lines_with(&manifests, key).first().map(ToString::to_string);
+            let expected = if keeps {
+                ["cleanFileForciblyEnable=false", "fileReservedTime=876000", &format!("rmqReservedHours={hours}")]
+                    .map(|line| Some(line.to_owned()))
+            } else {
+                [None, Some(format!("fileReservedTime={hours}")), None]
+            };
+            let actual = ["cleanFileForciblyEnable=", "fileReservedTime=", "rmqReservedHours="].map(setting);
+            assert_eq!(actual, expected, "{mode}{choice}");
+            let loads_agent =
+                ["=broker", "=classes"].iter().any(|it| manifests.contains(&format!("rmq-agent.jar{it}")));
+            assert!(loads_agent || !keeps, "{mode}{choice}");
+        }
+    }
+}
+
+#[test]
+fn a_backlog_shorter_than_the_longest_retry_is_a_warning() {
+    for (rate, expected) in [
+        (1000, "info[RMQ608]: a 20Gi volume holds a backlog of about 4 hours"),
+        (2000, "warning[RMQ608]: a 20Gi volume holds a backlog of about 113 minutes"),
+    ] {
+        let stderr = rmq(["render", "--set", &format!("traffic.perSecond={rate}")]).run().stderr;
+        assert!(stderr.contains(expected), "{stderr}");
+    }
 }
 
 /// The batch is counted in commit log files, of 1 GiB by default. `None` means that `rmq` does not set
@@ -27,13 +66,15 @@ fn the_deletion_batch_is_a_tenth_of_the_volume() {
     ] {
         // Each of the three brokers has its own config file.
         let expected = expected.map(|files| vec![format!("deleteFileBatchMax={files}"); 3]).unwrap_or_default();
-        assert_eq!(lines_with(&render(settings), "deleteFileBatchMax"), expected, "{settings}");
+        let manifests = render(&format!("broker.deleteUnconsumed=true,{settings}"));
+        assert_eq!(lines_with(&manifests, "deleteFileBatchMax"), expected, "{settings}");
     }
 }
 
 #[test]
 fn expanding_a_volume_restarts_no_broker() {
-    let [small, large] = ["20Gi", "200Gi"].map(|size| render(&format!("broker.persistence.size={size}")));
+    let [small, large] =
+        ["20Gi", "200Gi"].map(|size| render(&format!("broker.deleteUnconsumed=true,broker.persistence.size={size}")));
     let checksums = lines_with(&small, "rmq.dev/config-checksum");
     assert!(!checksums.is_empty());
     assert_eq!(checksums, lines_with(&large, "rmq.dev/config-checksum"));
@@ -58,7 +99,7 @@ fn retention_warning_starts_above_the_rate_stated_in_the_next_steps() {
     let manifests = rmq::pipeline::render(&sources, &values, &rmq::RequestedRelease::default(), &[]).value.unwrap();
     let commands = rmq::render::install_notes::ApplyCommands::piped("rmq render");
     let steps = manifests.next_steps(&commands, rmq::Language::English);
-    assert!(steps.contains("20Gi keeps messages for 72 hours at up to 52 messages of 1Ki per second"), "{steps}");
+    assert!(steps.contains("20Gi holds a backlog of 72 hours at up to 52 messages of 1Ki per second"), "{steps}");
 }
 
 #[test]

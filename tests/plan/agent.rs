@@ -90,8 +90,10 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
     // Derive the old manifests by removing the agent, and by starting the proxy through the old script.
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
-    let old = apply_replacements(
-        &without_agent_config_map(&new),
+    let proxy_start = new.find("  name: rocketmq-proxy").unwrap();
+    let (servers, proxy) = new.split_at(proxy_start);
+    let proxy = apply_replacements(
+        proxy,
         &[
             (&volume, ""),
             ("        - name: rmq-agent\n          mountPath: /opt/rmq-agent\n          readOnly: true\n", ""),
@@ -101,10 +103,10 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
             ("config-v2", "config"),
         ],
     );
-    let (head, proxy_container) = old.split_once("      - name: proxy\n").unwrap();
+    let (head, proxy_container) = proxy.split_once("      - name: proxy\n").unwrap();
     let script_command = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
     let old_proxy_container = proxy_container.replacen("- java\n        args:\n", script_command, 1);
-    let old = format!("{head}      - name: proxy\n{old_proxy_container}");
+    let old = format!("{servers}{head}      - name: proxy\n{old_proxy_container}");
     assert_only_restarts(&assess(&old, &new));
     // A different main class is not part of this upgrade, so it must be reported as not assessed.
     assert!(!assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());
@@ -121,6 +123,7 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
             ("- /opt/rmq-agent/run.sh", "- -c"),
             ("        - join\n", argument.as_str()),
             ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
+            ("        - \"-javaagent:/opt/rmq-agent/rmq-agent.jar=classes\"\n", ""),
         ];
         let assessment = assess(&apply_replacements(&without_agent_config_map(&new), &edits), &new);
         assessment.not_assessed.iter().any(|change| format!("{change:?}").contains("initContainers[join].args[0]"))
@@ -131,7 +134,7 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
 
 #[test]
 fn a_new_agent_build_only_restarts_pods() {
-    for values in [ALL_COMPONENTS_VALUES, "mode: standalone\nproxy: {enabled: true}\n"] {
+    for values in [ALL_COMPONENTS_VALUES, "mode: dledger\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
         let assessment = assess(&old, &with_other_agent_build(&old));
         assert_only_restarts(&assessment);

@@ -8,9 +8,43 @@ use crate::{apply_replacements, assess, plan_text, render, worst_severity};
 /// The start of the plan's message about a shorter effective retention.
 const RETENTION_DROP_PHRASE: &str = "The effective retention drops from";
 
-/// Returns values with this many messages per second, and with `broker` as the fields of the `broker` section.
+const DELETING: &str = "broker: {deleteUnconsumed: true}";
+
+/// Returns values for RocketMQ's cleaner, with this many messages per second and these other fields of `broker`.
 fn traffic_values(per_second: u32, broker: &str) -> String {
-    format!("{{traffic: {{perSecond: {per_second}}}, broker: {{{broker}}}}}")
+    format!("{{traffic: {{perSecond: {per_second}}}, broker: {{deleteUnconsumed: true, {broker}}}}}")
+}
+
+#[test]
+fn losing_the_agents_cleaner_is_a_loss_in_every_mode() {
+    for mode in ["controller", "replicated", "standalone", "dledger"] {
+        let keeping = format!("mode: {mode}\n");
+        for deleting in [DELETING, "agent: {enabled: false}"].map(|choice| format!("{keeping}{choice}")) {
+            let result = assess(&keeping, &deleting);
+            let text = plan_text(&result);
+            assert!(text.contains("brokers delete unconsumed messages when they expire"), "{deleting}: {text}");
+            assert_eq!(worst_severity(&result), Some(Severity::Loss), "{deleting}");
+        }
+
+        let result = assess(&format!("{keeping}{DELETING}"), &keeping);
+        let text = plan_text(&result);
+        assert!(result.not_assessed.is_empty() && text.contains("Delete the consumer groups"), "{mode}: {text}");
+        assert!(worst_severity(&result) < Some(Severity::Refused), "{mode}: {text}");
+    }
+}
+
+#[test]
+fn with_the_agents_cleaner_neither_traffic_nor_retention_is_a_loss() {
+    for (new, severity, expected) in [
+        ("broker: {config: {fileReservedTime: 1}}", Severity::Restart, "read again for 1 hours instead of 72"),
+        ("traffic: {perSecond: 1000}", Severity::Behind, "drops from about 378 hours to about 4 hours"),
+        ("traffic: {perSecond: 5000}", Severity::Stop, "drops from about 378 hours to about 45 minutes"),
+    ] {
+        let result = assess("traffic: {perSecond: 10}", new);
+        let text = plan_text(&result);
+        assert!(result.not_assessed.is_empty() && text.contains(expected), "{new}: {text}");
+        assert_eq!(worst_severity(&result), Some(severity), "{new}: {text}");
+    }
 }
 
 /// A 20Gi volume keeps 14.9 GiB after a deletion, and a message of 1 KiB takes 1255 bytes: 35 hours at 100 per second.
@@ -26,16 +60,24 @@ fn a_shorter_effective_retention_is_reported_with_both_durations() {
         (document(10), document(100), "about 72 hours to about 35 hours"),
         (base.clone(), traffic_values(200, ""), "about 35 hours to about 17 hours"),
         (base.clone(), traffic_values(101, ""), "about 2130 minutes to about 2108 minutes"),
-        (base.clone(), "traffic: {perSecond: 100, size: 4Ki}".to_owned(), "about 35 hours to about 10 hours"),
+        (
+            base.clone(),
+            format!("traffic: {{perSecond: 100, size: 4Ki}}\n{DELETING}"),
+            "about 35 hours to about 10 hours",
+        ),
         (traffic_values(200, "groups: 2"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
-        (render("broker: {groups: 2}"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
+        (
+            render("broker: {deleteUnconsumed: true, groups: 2}"),
+            traffic_values(200, ""),
+            "about 35 hours to about 17 hours",
+        ),
         (
             base.clone(),
             traffic_values(100, "config: {diskSpaceCleanForciblyRatio: 50}"),
             "about 35 hours to about 18 hours",
         ),
         (
-            render_as_live("", ""),
+            render_as_live(DELETING, ""),
             traffic_values(100, "config: {deleteFileBatchMax: 10}"),
             "about 35 hours to about 16 hours",
         ),
@@ -53,12 +95,12 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
     for (old, new) in [
         (traffic_values(10, ""), traffic_values(20, "")),
         (overloaded.clone(), traffic_values(500, "")),
-        (render_as_live("", ""), overloaded.clone()),
+        (render_as_live(DELETING, ""), overloaded.clone()),
     ] {
         assert_eq!(plan_text(&assess(&old, &new)), "No changes.\n", "{new}");
     }
     // Stating the traffic changes no object. It only shows that the volumes were too small all along.
-    let stated = assess("{}", &overloaded);
+    let stated = assess(DELETING, &overloaded);
     assert!(
         plan_text(&stated).starts_with("New lint warning RMQ608") && worst_severity(&stated) < Some(Severity::Stop)
     );
@@ -115,12 +157,12 @@ fn the_deletion_keys_are_assessed() {
 /// `rmq` derives `deleteFileBatchMax` from the volume size. Manifests of older versions lack it, so RocketMQ uses 10.
 #[test]
 fn adding_the_derived_deletion_batch_size_restarts_no_broker() {
-    let old = apply_replacements(&render(""), &[("    deleteFileBatchMax=2\n", "")]);
-    let result = assess(&old, "{}");
+    let old = apply_replacements(&render(DELETING), &[("    deleteFileBatchMax=2\n", "")]);
+    let result = assess(&old, DELETING);
     let text = plan_text(&result);
     assert!(result.restarts.is_empty() && result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{text}");
     assert!(text.contains("takes effect only at their next restart") && text.contains("10 → 2"), "{text}");
-    let result = assess(&old, "broker: {config: {enablePropertyFilter: true}}");
+    let result = assess(&old, "broker: {deleteUnconsumed: true, config: {enablePropertyFilter: true}}");
     assert!(result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{}", plan_text(&result));
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
 }

@@ -77,7 +77,7 @@ fn ordinary_changes_are_assessed() {
 
 #[test]
 fn adding_or_removing_the_operational_defaults_is_assessed() {
-    let new = render("{proxy: {enabled: true}, broker: {config: {fileReservedTime: 12}}}");
+    let new = render("{proxy: {enabled: true}, broker: {deleteUnconsumed: true, config: {fileReservedTime: 12}}}");
     let old = apply_replacements(
         &new,
         &[

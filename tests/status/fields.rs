@@ -14,7 +14,7 @@ const ASSESSED: &str = "\
     minInSyncReplicas name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills \
     compared diverged nextOffsets outOfSync overdue queueComparison \
     pageCacheLockTimeMills peers produced proxies putMessageFailedTimes queue queues replicas request responded \
-    retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqSnapshot sendThreadPoolQueueCapacity \
+    retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqReservedHours rmqRetention rmqSnapshot sendThreadPoolQueueCapacity \
     sendThreadPoolQueueHeadWaitTimeMills sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum \
     timerReadBehind topic totalReplicas waitTimeMillsInSendQueue";
 
@@ -55,7 +55,8 @@ fn every_collected_field_is_classified() {
     assert_eq!(collected.symmetric_difference(&classified).collect::<Vec<_>>(), [&""; 0]);
 
     // The compiler rejects a deserialized field that nothing reads.
-    let checks = sources(&root.join("src/analysis/status")).replace('_', "").to_lowercase();
+    let checks = ["src/analysis/status", "src/cluster/retention.rs"].map(|path| sources(&root.join(path))).concat();
+    let checks = checks.replace('_', "").to_lowercase();
     for field in ASSESSED.to_lowercase().split(' ') {
         assert!(
             checks.contains(&format!("\"{field}\"")) || checks.contains(&format!("pub(super) {field}:")),

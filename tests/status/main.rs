@@ -10,6 +10,7 @@ mod cli;
 mod consumers;
 mod fields;
 mod guard;
+mod held;
 mod input;
 mod offsets;
 mod outcomes;

@@ -13,7 +13,7 @@ use super::side::label;
 use super::verdict::{Verdict, harmful, unknown};
 use crate::analysis::discovery::{Image, agent};
 use crate::cluster::naming::{
-    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
     IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
 };
 use crate::cluster::scripts;
@@ -83,7 +83,8 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
             });
             let containers = [old?, new?];
             let is_script_migration = || replaces_script(containers, name, rest, change) && is_agent_toggled();
-            assess_controller_agent(containers, rest, change)
+            assess_loaded_agent(containers, rest, change)
+                .or_else(|| assess_main_class(containers, rest))
                 .or_else(|| assess_option(pair, rest, change))
                 .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
@@ -225,17 +226,22 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
     }
 }
 
-/// Assesses a container whose controller starts or stops loading the agent. `containers` is `[old, new]`.
-fn assess_controller_agent(containers: [&Value; 2], path: &[&str], change: &Change<'_>) -> Option<Verdict> {
-    let [was_loaded, is_loaded] = containers.map(|container| {
-        command_line(container).any(|word| agent::jvm_option(word).is_some() && word.ends_with("=controller"))
-    });
+/// Assesses a container that starts or stops loading the agent into a controller, or only its classes into a broker.
+/// `containers` is `[old, new]`.
+fn assess_loaded_agent(containers: [&Value; 2], path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    let loads = |suffix| {
+        containers.map(|it| command_line(it).any(|word| agent::jvm_option(word).is_some() && word.ends_with(suffix)))
+    };
+    let is_broker = loads("=classes").contains(&true);
+    let [was_loaded, is_loaded] = loads(if is_broker { "=classes" } else { "=controller" });
     let has_option = |container| command_line(container).any(|word| agent::jvm_option(word).is_some());
     match path {
         _ if was_loaded == is_loaded || containers.into_iter().all(has_option) => None,
         ["volumeMounts", directory] if directory.starts_with(AGENT_DIR) => {
             (is_loaded == change.is_addition()).then_some(Verdict::Covered)
         }
+        // The config keys and the Deployment that need the classes are assessed separately.
+        ["args", option] if agent::jvm_option(option).is_some() && is_broker => Some(Verdict::Covered),
         ["args", option] if agent::jvm_option(option).is_some() => Some(if is_loaded {
             Verdict::Harmless("controllers flush each Raft entry before they acknowledge it")
         } else {
@@ -244,6 +250,18 @@ fn assess_controller_agent(containers: [&Value; 2], path: &[&str], change: &Chan
         }),
         _ => None,
     }
+}
+
+/// Assesses a name server that the agent begins or ceases to start. That shifts every positional argument.
+fn assess_main_class(containers: [&Value; 2], path: &[&str]) -> Option<Verdict> {
+    let ["args", key] = path else { return None };
+    key.parse::<usize>().ok()?;
+    let [old, new] = containers.map(|it| positional_arguments(it.items("args")).collect::<Vec<_>>());
+    let loads_agent = command_line(containers[1]).any(|word| agent::jvm_option(word).is_some());
+    if loads_agent && new.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&old) {
+        return Some(Verdict::Harmless("name servers reject the KV config that they cannot keep"));
+    }
+    (old.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&new)).then_some(Verdict::Covered)
 }
 
 /// Assesses a changed agent argument whose value `rmq` derives from other settings; `None` for any other argument.

@@ -9,7 +9,9 @@ use super::side::{Side, label};
 use super::verdict::{Verdict, harmful, unknown};
 use super::{Effect, Severity};
 use crate::analysis::discovery::{Image, config_entries};
-use crate::cluster::retention::{BATCH_KEY, DEFAULT_FILE_BYTES, Retention, approximate_duration};
+use crate::cluster::retention::{
+    BATCH_KEY, DEFAULT_FILE_BYTES, LONGEST_RETRY_SECONDS, RESERVED_HOURS_KEY, Retention, approximate_duration,
+};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Identity;
@@ -102,12 +104,14 @@ impl RetentionSettings {
         let retention = Retention {
             volume_bytes: volume_bytes.unwrap_or(0),
             is_volume_size_known: volume_bytes.is_some(),
+            keeps_unconsumed: false,
             hours: number("fileReservedTime").unwrap_or(72),
             limit_percent: number_if_supported("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85),
             file_bytes: number("mappedFileSizeCommitLog").unwrap_or(DEFAULT_FILE_BYTES).max(1),
             batch_files: number_if_supported(BATCH_KEY).unwrap_or(10).max(1),
             is_batch_configurable,
         };
+        let retention = number(RESERVED_HOURS_KEY).map_or(retention, |hours| retention.with_agent(hours));
         let deletes_early =
             config.value("cleanFileForciblyEnable").is_none() || config.is_on("cleanFileForciblyEnable");
         Some(Self { retention, deletes_early })
@@ -121,6 +125,31 @@ fn is_batch_small(retention: Retention) -> bool {
 
 fn unknown_volume_size() -> Verdict {
     unknown(msg!("the effect on retention depends on the volume size, which the manifests do not state"))
+}
+
+/// Returns whether the old and the new brokers have the agent's cleaner.
+pub(super) fn keep_unconsumed(pair: &ObjectPair<'_>) -> [bool; 2] {
+    [&pair.old, &pair.new].map(|side| RetentionSettings::read(side).is_some_and(|it| it.retention.keeps_unconsumed))
+}
+
+/// Assesses a change of the key that enables the agent's cleaner. The values are the old and the new hours.
+pub(super) fn assess_reserved_hours(hours: [Option<u64>; 2]) -> Verdict {
+    match hours {
+        [_, None] => harmful(
+            Severity::Loss,
+            msg!("From now on, brokers delete unconsumed messages when they expire or the volume fills up"),
+        ),
+        [None, Some(_)] => Effect::new(
+            Severity::Behind,
+            msg!("From now on, brokers keep unconsumed messages, and reject new ones when their volume is full"),
+        )
+        .help(msg!("Delete the consumer groups that no longer run: `rmq status` lists them as RMQ808"))
+        .into(),
+        [Some(old), Some(new)] if new < old => {
+            harmful(Severity::Behind, msg!("Consumed messages can be read again for {} hours instead of {}", new, old))
+        }
+        _ => Verdict::Harmless("consumed messages are kept longer, if the volume has room"),
+    }
 }
 
 /// Assesses a higher `deleteFileBatchMax`.
@@ -228,6 +257,9 @@ fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64
     // Kubernetes rejects a smaller volume, so the brokers keep the old size.
     let old = old_store.retention;
     let new = Retention { volume_bytes: new_store.retention.volume_bytes.max(old.volume_bytes), ..new_store.retention };
+    if new.keeps_unconsumed {
+        return compare_backlog([old, new], [old_rate, new_rate]);
+    }
     // `seconds_kept_if_full` is `None` if the volume holds the whole retention period.
     let new_seconds = new.seconds_kept_if_full(new_rate)?;
     let old_seconds_if_full = old.seconds_kept_if_full(old_rate);
@@ -258,6 +290,19 @@ fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64
         after
     );
     Some(volume_effect(Severity::Loss, message, new, new_rate).into())
+}
+
+/// Reports a shorter backlog before the agent rejects messages, unless the volume holds the whole retention.
+fn compare_backlog([old, new]: [Retention; 2], [old_rate, new_rate]: [u64; 2]) -> Option<Verdict> {
+    let seconds = [old.with_agent(old.hours).backlog_seconds(old_rate), new.backlog_seconds(new_rate)];
+    if seconds[1] >= seconds[0].min(new.seconds().max(LONGEST_RETRY_SECONDS)) {
+        return None;
+    }
+    let [before, after] = distinct_durations(seconds)?;
+    let message =
+        msg!("The backlog that the volumes hold drops from {} to {}: brokers then reject messages", before, after);
+    let severity = if seconds[1] < LONGEST_RETRY_SECONDS { Severity::Stop } else { Severity::Behind };
+    Some(volume_effect(severity, message, new, new_rate).into())
 }
 
 /// Formats two durations so that they differ. Returns `None` if they are equal to the minute.

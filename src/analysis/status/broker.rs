@@ -1,6 +1,7 @@
 //! Interprets one broker's config and statistics.
 
 use super::snapshot::{Broker, Properties};
+use crate::cluster::retention::RESERVED_HOURS_KEY;
 
 /// The bit of `brokerPermission` that allows writes.
 const WRITE_PERMISSION: u64 = 2;
@@ -30,6 +31,15 @@ impl Broker {
     /// Returns a statistic from both samples.
     pub(super) fn samples(&self, key: &str) -> Option<[u64; 2]> {
         Some([self.stats.as_ref()?.number(key)?, self.later_stats.as_ref()?.number(key)?])
+    }
+
+    /// Returns true if RocketMQ's cleaner is off, so that only the agent deletes messages.
+    pub(super) fn keeps_unconsumed(&self) -> bool {
+        self.setting(RESERVED_HOURS_KEY).is_some()
+    }
+
+    pub(super) fn retention_hours(&self) -> Option<u64> {
+        self.setting_number(RESERVED_HOURS_KEY).or_else(|| self.setting_number("fileReservedTime"))
     }
 
     /// Returns the disk usage above which the broker deletes messages of any age; `None` if it never does.

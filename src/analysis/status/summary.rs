@@ -103,6 +103,6 @@ pub(super) fn row(topology: &Topology<'_>, group: &Group<'_>) -> BrokerGroupStat
         replicas: replication.map_or(size_without_master, |state| state.expected),
         disk_percent: group.brokers().filter_map(Broker::disk_percent).max(),
         oldest_message_seconds: master.and_then(|master| topology.stat_age(master, "earliestMessageTimeStamp")),
-        retention_hours: master.and_then(|master| master.setting_number("fileReservedTime")),
+        retention_hours: master.and_then(Broker::retention_hours),
     }
 }

@@ -36,6 +36,7 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
         config_secret: broker.config_secret.clone(),
         claim_size: (broker.persistence.r#type == PersistenceType::Claim)
             .then(|| input.field_fact("broker.persistence.size", broker.persistence.size.units())),
+        deletes_unconsumed: broker.delete_unconsumed,
         anti_affinity: input.field_fact("broker.antiAffinity", broker.anti_affinity),
         on_config_change: broker.rollout.on_config_change,
         coordinator: broker.coordinator,

@@ -81,7 +81,13 @@ fn volume_size_step(cluster: &Cluster) -> Step {
     /// The rate that the step assumes if the values set no `traffic`.
     const EXAMPLE_MESSAGES_PER_SECOND: u32 = 100;
     let (retention, persistence) = (Retention::new(cluster), &cluster.brokers.persistence);
-    let description = if retention.is_volume_size_known {
+    let description = if retention.is_volume_size_known && retention.keeps_unconsumed {
+        Localized(
+            "Check the volume size: {} holds a backlog of {} hours at up to {} messages of {} per second (`traffic`). \
+             A full broker rejects new messages until consumers catch up",
+            "确认卷的大小：{} 的卷要容纳 {} 小时的堆积，每秒最多写入 {} 条 {} 的消息（`traffic`）。写满的 Broker 会拒绝新消息，直到消费者赶上",
+        )
+    } else if retention.is_volume_size_known {
         Localized(
             "Check the volume size: {} keeps messages for {} hours at up to {} messages of {} per second. At a higher \
              rate (`traffic`), even unconsumed messages are deleted earlier",

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use crate::cluster::acl_users::SYNC_COMPONENT;
-use crate::cluster::retention::Retention;
+use crate::cluster::retention::{FULL_PERCENT, Retention};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::k8s::digest;
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
@@ -15,10 +15,15 @@ use crate::values::schema::format;
 const MASTER_COUNTER: &str = "rocketmq_pop_buffer_scan_time_consume_milliseconds_count";
 /// The gauge that the agent's `GuardStatus` adds to a broker's metrics.
 const GUARD_GAUGE: &str = "rmq_replication_guard_complete";
+/// The gauges that the agent's cleaner adds, in `Gauges`.
+const CLEANER_GAUGE: &str = "rmq_cleaner_idle_seconds";
+const HELD_GAUGE: &str = "rmq_log_held_percent";
+const DEAD_LETTER_GAUGE: &str = "rmq_dead_letters";
+const TRANSACTION_GAUGE: &str = "rmq_open_transaction_seconds";
 /// The label that the agent's `ProxyHealth` adds to `rocketmq_proxy_up`.
 const PROXY_AGENT_LABEL: &str = "rmq_agent_complete";
 /// The disk alert fires this many percentage points below the usage at which a broker rejects messages.
-const ALERT_MARGIN_PERCENT: u32 = 5;
+const ALERT_MARGIN_PERCENT: u64 = 5;
 /// A disk counts as filling up from this many percentage points below the usage at which deletion starts.
 const FILLING_MARGIN_PERCENT: u64 = 15;
 
@@ -125,11 +130,26 @@ impl Variables {
     }
 
     fn add_storage(&mut self, cluster: &Cluster) {
-        // RocketMQ's `DefaultMessageStore` clamps the key to this range.
-        let full_percent: u32 = cluster.brokers.config_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
+        let usage = disk_usage_query(cluster);
+        if let Some(usage) = &usage {
+            self.set("diskUsage", usage);
+        }
+        let full_percent = if cluster.keeps_unconsumed() {
+            self.set("cleanerGauge", &CLEANER_GAUGE);
+            self.set("heldGauge", &HELD_GAUGE);
+            self.set("deadLetterGauge", &DEAD_LETTER_GAUGE);
+            self.set("transactionGauge", &TRANSACTION_GAUGE);
+            FULL_PERCENT
+        } else {
+            self.add_early_deletion(cluster, usage);
+            // RocketMQ's `DefaultMessageStore` clamps the key to this range.
+            cluster.brokers.config_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90).into()
+        };
         self.set("fullPercent", &full_percent);
         self.set("almostFullPercent", &(full_percent - ALERT_MARGIN_PERCENT));
+    }
 
+    fn add_early_deletion(&mut self, cluster: &Cluster, usage: Option<String>) {
         let retention = Retention::new(cluster);
         // One deletion batch removes the oldest part of the store. Messages are at risk from four fifths of the age at
         // which that part begins, as a percentage of the oldest message's age.
@@ -141,8 +161,7 @@ impl Variables {
         self.set("retentionHours", &retention.hours);
         self.set("halfRetentionSeconds", &(retention.seconds() / 2));
 
-        let Some(usage) = disk_usage_query(cluster) else { return self.set("orFillingUp", &"") };
-        self.set("diskUsage", &usage);
+        let Some(usage) = usage else { return self.set("orFillingUp", &"") };
         let (usage, percent) = (usage.replace('\n', " "), retention.limit_percent - FILLING_MARGIN_PERCENT);
         // Volume metrics name only the PVC, from which these arguments derive the label `pod`.
         let pod_from_pvc = format!(r#""pod", "$1", "persistentvolumeclaim", "{CLAIM_TEMPLATE_NAME}-(.*)""#);

@@ -76,10 +76,9 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     (!cluster.has_jars_in_image()).then(|| pod::read_only_mount(&cluster.agent_volume(role), &cluster.agent_dir(role)))
 }
 
-/// Returns the agent's mount if the main container runs the agent. Some broker Pods run it only in an init container.
+/// Returns the agent's mount if the main container runs the agent.
 pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let is_needed = if role == Role::Broker { cluster.loads_agent_in_brokers() } else { cluster.mounts_agent(role) };
-    mount(cluster, role).filter(|_| is_needed)
+    mount(cluster, role).filter(|_| cluster.mounts_agent(role))
 }
 
 /// Returns the `-javaagent` option for the server of a role, or `None` if that server does not load the agent.
@@ -87,11 +86,13 @@ pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     let runs_election =
         *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
     let arguments = match role {
+        _ if !cluster.mounts_agent(role) => return None,
         Role::Broker if runs_election => "broker,election",
         Role::Broker if cluster.has_broker_agent() => "broker",
-        Role::Broker if cluster.loads_agent_in_brokers() => "classes",
-        Role::Proxy if cluster.has_agent() => "proxy",
-        Role::NameServer | Role::Controller if cluster.mounts_agent(role) => "controller",
+        Role::Proxy => "proxy",
+        Role::NameServer if cluster.has_embedded_controllers() => "controller",
+        Role::Controller => "controller",
+        Role::Broker | Role::NameServer => "classes",
         _ => return None,
     };
     let forward = if role == Role::Broker && cluster.forwards() { ",forward" } else { "" };

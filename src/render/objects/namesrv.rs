@@ -150,13 +150,15 @@ fn store_context(cluster: &Cluster) -> minijinja::Value {
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
-    let args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
+    let mut args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
+    if cluster.has_agent() {
+        // The agent takes RocketMQ's main class as its first argument.
+        args.insert(args.len() - 1, naming::AGENT_MAIN_CLASS.to_owned());
+    }
     let has_controller = embedded_controllers(cluster).is_some();
-    let (file, env) = if has_controller {
-        (POD_CONFIG_FILE, agent::with_log_format(cluster, Env::pod_identity()))
-    } else {
-        (CONFIG_FILE, Env::default())
-    };
+    let (file, env) =
+        if has_controller { (POD_CONFIG_FILE, Env::pod_identity()) } else { (CONFIG_FILE, Env::default()) };
+    let env = agent::with_log_format(cluster, env);
     let config = format!("{CONFIG_DIR}/{file}");
     let port = u32::from(*cluster.name_servers.port);
     let metrics_port = if has_controller { BuiltinMetrics::for_controllers(cluster).port() } else { None };

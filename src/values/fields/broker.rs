@@ -56,6 +56,10 @@ section! {
     "persistence" persistence: Persistence = Kind::Section(&[Persistence::FIELDS]),
         "Storage for each broker's messages.",
         "Broker 的消息保存在哪里。";
+    "deleteUnconsumed" delete_unconsumed: bool = Kind::Switch(false),
+        "Whether brokers delete unconsumed messages when they expire or the volume fills up, as RocketMQ does. \
+         Otherwise, a full broker rejects new messages. See docs/retention.md.",
+        "消息过期或卷快写满时，Broker 是否像 RocketMQ 默认的那样删除未消费的消息。不删除时，写满的 Broker 会拒绝新消息。见 docs/zh/retention.md。";
     "antiAffinity" anti_affinity: AntiAffinity = Kind::Choice { default: "required", words: AntiAffinity::NAMES },
         "Pod anti-affinity between the brokers of a group. `required`: they never share a node, and a Pod stays \
          Pending until a node is available. `preferred`: they share a node only if necessary. `none`: no \
@@ -155,9 +159,9 @@ section! {
          when the Pod is deleted.",
         "卷类型。`claim`：通过存储类创建 PVC。`local`：第 i 个副本使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：使用 Pod 所在节点的目录。`emptyDir`：Pod 删除后数据全部丢失。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even unconsumed ones. \
-         Set `traffic` to calculate the size that you need.",
-        "每个 Broker 的卷大小。使用率达到 85% 时，Broker 会删除最早的消息，包括未消费的。设置 `traffic` 可算出所需的大小。";
+        "The size of each broker's volume. If unconsumed messages fill 85% of it, the broker rejects new ones. Set \
+         `traffic` to calculate how long a backlog it holds.",
+        "每个 Broker 的卷大小。未消费的消息占到 85% 时，Broker 会拒绝新消息。设置 `traffic` 可算出它能容纳多久的堆积。";
     "storageClass" storage_class: String = Kind::optional_text(&format::STORAGE_CLASS),
         "The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static volumes without \
          a class. See docs/storage.md.",
@@ -180,7 +184,7 @@ section! {
 }
 
 section! {
-    /// The expected load, from which `rmq` calculates the effective retention.
+    /// The expected load, from which `rmq` calculates how long a backlog the volumes hold.
     Traffic;
     "perSecond" per_second: Option<u32> = Kind::Number { default: None, min: 1, max: 10_000_000 },
         "The number of messages per second that all producers send together, averaged over the retention period.",

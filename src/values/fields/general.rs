@@ -76,9 +76,9 @@ section! {
          in their zone: see docs/guides/zones.md.",
         "可用区的数量：每组的 Broker、控制器、NameServer 和 Proxy 会分散到这些可用区。容忍一个可用区故障需要 3 个。不设置则不考虑可用区。已有的卷仍留在原可用区：见 docs/zh/guides/zones.md。";
     "traffic" traffic: Traffic = Kind::Section(&[Traffic::FIELDS]),
-        "The expected load. `rmq` warns if the volumes cannot hold it for the whole retention period. It does not \
-         change the manifests. See docs/sizing.md.",
-        "预期的负载。如果卷容纳不下整个保留期的消息，`rmq` 会给出警告。它不改变清单：见 docs/zh/sizing.md。";
+        "The expected load. `rmq` reports how long a backlog of it the volumes hold. It does not change the \
+         manifests. See docs/sizing.md.",
+        "预期的负载。`rmq` 据此给出卷能容纳多久的堆积。它不改变清单：见 docs/zh/sizing.md。";
     "namesrv" namesrv: Namesrv = Kind::Section(&[Namesrv::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The name servers, which clients query to find brokers.",
         "NameServer（路由注册中心）：客户端从这里得知 Broker 的地址。";

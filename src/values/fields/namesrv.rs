@@ -37,8 +37,8 @@ section! {
     /// The storage for the name servers' KV config.
     NamesrvPersistence;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether each name server keeps its KV config on a PVC. Otherwise, a rollout erases it.",
-        "每个 NameServer 是否把 KV 配置保存在 PVC 上。否则滚动更新会清空它。";
+        "Whether each name server keeps its KV config on a PVC. Otherwise, it rejects writes to that config.",
+        "每个 NameServer 是否把 KV 配置保存在 PVC 上。否则它会拒绝写入 KV 配置。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
         "The size of each PVC. 1Gi is enough, but some clouds provision no disk below 20Gi.",
         "每个 PVC 的大小。1Gi 已足够，但有些云不提供小于 20Gi 的磁盘。";

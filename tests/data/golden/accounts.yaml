@@ -205,8 +205,10 @@ spec:
         - "-Dtls.server.keyPath=/run/tls/tls.key"
         - "-Dtls.enable=true"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -260,6 +262,9 @@ spec:
         - name: certificate
           mountPath: /run/tls
           readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -277,6 +282,9 @@ spec:
       - name: certificate
         secret:
           secretName: rocketmq-tls
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -742,10 +750,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -761,16 +771,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -795,10 +806,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -814,16 +827,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -848,10 +862,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -867,16 +883,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -1009,7 +1026,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "3cbd51ad3dfb5c5edc68c70a22d4f100"
+        rmq.dev/config-checksum: "5f3796135c9f3a7badf1ea2461a73fbf"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

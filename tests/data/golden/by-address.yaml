@@ -255,8 +255,10 @@ spec:
         - "-Duser.timezone=Asia/Shanghai"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -307,6 +309,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -321,6 +326,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -866,10 +874,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -884,11 +894,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-1.conf: |
@@ -909,10 +922,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -927,11 +942,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-2.conf: |
@@ -952,10 +970,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -970,11 +990,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
   rmq.broker.logback.xml: |
@@ -1369,7 +1392,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: a17db72aef744a9f1f12cc650c65704e
+        rmq.dev/config-checksum: aa0bf9dd33c044b2d0620bb9ffe4d928
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -230,6 +230,7 @@ spec:
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - "/etc/rocketmq/$(POD_NAME).conf"
@@ -431,10 +432,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -449,14 +452,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -475,10 +480,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -493,14 +500,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -519,10 +528,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -537,14 +548,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -668,7 +681,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "23320b00c6c3b0441d904cd57cf41ec4"
+        rmq.dev/config-checksum: "752fce4ffe14815250a6c3e123374547"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

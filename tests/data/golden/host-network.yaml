@@ -255,8 +255,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -307,6 +309,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -321,6 +326,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -866,10 +874,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -884,14 +894,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -910,10 +922,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -928,14 +942,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -954,10 +970,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -972,14 +990,16 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -1226,7 +1246,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "022563b5a1c279d7fe93682453198d1c"
+        rmq.dev/config-checksum: "151912e31725162c60c8b6cbb024d9d0"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

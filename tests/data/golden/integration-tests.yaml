@@ -163,8 +163,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -215,6 +217,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -229,6 +234,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -306,10 +314,12 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -319,14 +329,15 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=1
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -437,7 +448,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "6d5e6eb0124789729369da8ca8a17424"
+        rmq.dev/config-checksum: "04c8cc62899002b673b9d607bac0d7d4"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -479,6 +490,7 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -547,6 +559,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -557,6 +572,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

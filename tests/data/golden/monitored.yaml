@@ -165,8 +165,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -217,6 +219,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -231,6 +236,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -655,10 +663,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -673,16 +683,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -701,10 +712,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -719,16 +732,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -747,10 +761,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -765,16 +781,17 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -898,7 +915,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "4a1a10515ab87084a9189134aafb73c4"
+        rmq.dev/config-checksum: "8c4af61b1e418ec85dfe6e95fc2d426f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1800,56 +1817,83 @@ spec:
       expr: |-
         kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}
         / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"})
-        > 0.85
+        > 0.80
       for: 5m
       labels:
         severity: critical
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at 90%."
-        summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 90% 时 Broker 不再接收消息。"
+        summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at 85%."
+        summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 85% 时 Broker 不再接收消息。"
         command: "kubectl -n default describe pvc {{ $labels.persistentvolumeclaim }}"
         runbook: "rmq explain RocketMQDiskAlmostFull"
-    - alert: RocketMQUnconsumedNearDeletion
+    - alert: RocketMQBacklogFillsDisk
       expr: |-
-        max by (consumer_group, topic) (
-          rocketmq_consumer_lag_latency_milliseconds{job="default/rocketmq", is_retry="false", is_system="false"}
-          > on (pod) group_left () 0.71 * max by (pod) (clamp_max(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}, 259200000))
-          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
-          and on (pod) (rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"} > 184032000
-          or resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
-          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
-        ) / 1000
+        max by (kind, consumer_group, topic) (max_over_time(rmq_log_held_percent{job="default/rocketmq"}[120s])) >= 50
+      for: 2m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "The {{ $labels.kind }} messages of consumer group {{ $labels.consumer_group }} in topic {{ $labels.topic }} hold {{ $value }}% of a broker's room: it rejects new messages at 100%."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 中的 {{ $labels.kind }} 消息占用了某个 Broker {{ $value }}% 的可用空间：达到 100% 时它会拒绝新消息。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "rmq explain RocketMQBacklogFillsDisk"
+    - alert: RocketMQBacklogFillsDisk
+      expr: |-
+        max by (kind, consumer_group, topic) (max_over_time(rmq_log_held_percent{job="default/rocketmq"}[120s])) >= 80
       for: 1m
       labels:
         severity: critical
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
-        summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
+        summary: "The {{ $labels.kind }} messages of consumer group {{ $labels.consumer_group }} in topic {{ $labels.topic }} hold {{ $value }}% of a broker's room: it rejects new messages at 100%."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 中的 {{ $labels.kind }} 消息占用了某个 Broker {{ $value }}% 的可用空间：达到 100% 时它会拒绝新消息。"
         command: "rmq status --live -n default --name rocketmq"
-        runbook: "rmq explain RocketMQUnconsumedNearDeletion"
-    - alert: RocketMQRetentionShort
+        runbook: "rmq explain RocketMQBacklogFillsDisk"
+    - alert: RocketMQCleanerStalled
       expr: |-
-        min by (node_id) (
-          rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}
-          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
-          and on (pod) (resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
-          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
-        ) / 1000
-        < 129600
-      for: 1m
+        max by (pod) (up{job="default/rocketmq", container="broker"} == 1)
+        unless on (pod) rmq_cleaner_idle_seconds{job="default/rocketmq"} < 120
+      for: 10m
       labels:
         severity: warning
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "The volumes of broker group {{ $labels.node_id }} are too small for the retention of 72 hours: the oldest message is {{ $value | humanizeDuration }} old."
-        summary_zh: "Broker 组 {{ $labels.node_id }} 的卷容纳不下 72 小时的保留期：最早的消息只保存了 {{ $value | humanizeDuration }}。"
-        command: "kubectl -n default get pvc"
-        runbook: "rmq explain RocketMQRetentionShort"
+        summary: "The cleaner of broker {{ $labels.pod }} does not work: no message is deleted, so its disk will fill up."
+        summary_zh: "Broker {{ $labels.pod }} 的清理器没有工作：不会删除任何消息，磁盘将被写满。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "rmq explain RocketMQCleanerStalled"
+    - alert: RocketMQDeadLetters
+      expr: |-
+        sum by (consumer_group) (max_over_time(rmq_dead_letters{job="default/rocketmq"}[120s])) > 0
+      for: 5m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Consumer group {{ $labels.consumer_group }} has unread dead letters: its application failed to process these messages."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 有未读的死信：应用未能处理这些消息。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "rmq explain RocketMQDeadLetters"
+    - alert: RocketMQTransactionOpen
+      expr: |-
+        max by (pod) (max_over_time(rmq_open_transaction_seconds{job="default/rocketmq"}[120s])) > 3600
+      for: 5m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "A transaction on broker {{ $labels.pod }} has been open for {{ $value | humanizeDuration }}: no producer commits it or rolls it back."
+        summary_zh: "Broker {{ $labels.pod }} 上有事务已持续 {{ $value | humanizeDuration }} 未结束：没有生产者提交或回滚它。"
+        command: "rmq status --live -n default --name rocketmq"
+        runbook: "rmq explain RocketMQTransactionOpen"
     - alert: RocketMQConsumersBehind
       expr: |-
         max by (consumer_group, topic) (
@@ -2333,6 +2377,64 @@ data:
             }
           ],
           "title": "Disk usage / 磁盘使用率",
+          "type": "timeseries"
+        },
+        {
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "fieldConfig": {
+            "defaults": {
+              "min": 0,
+              "unit": "percent"
+            },
+            "overrides": []
+          },
+          "gridPos": {
+            "h": 8,
+            "w": 12,
+            "x": 12,
+            "y": 36
+          },
+          "id": 14,
+          "targets": [
+            {
+              "expr": "max by (kind, consumer_group, topic) (rmq_log_held_percent{job=\"default/rocketmq\"})",
+              "legendFormat": "{{consumer_group}} {{topic}} ({{kind}})",
+              "refId": "A"
+            }
+          ],
+          "title": "Room held by backlogs / 堆积占用的空间",
+          "type": "timeseries"
+        },
+        {
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "fieldConfig": {
+            "defaults": {
+              "min": 0,
+              "unit": "short"
+            },
+            "overrides": []
+          },
+          "gridPos": {
+            "h": 8,
+            "w": 12,
+            "x": 0,
+            "y": 44
+          },
+          "id": 15,
+          "targets": [
+            {
+              "expr": "sum by (consumer_group) (rmq_dead_letters{job=\"default/rocketmq\"})",
+              "legendFormat": "{{consumer_group}}",
+              "refId": "A"
+            }
+          ],
+          "title": "Unread dead letters / 未读的死信",
           "type": "timeseries"
         }
       ],

@@ -163,8 +163,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -215,6 +217,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -229,6 +234,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -308,10 +316,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -321,14 +331,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -342,10 +354,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -355,14 +369,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -376,10 +392,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -389,14 +407,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -520,7 +540,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: b8ccaffc3c739bdb045aa61703823543
+        rmq.dev/config-checksum: ea90ba938ca801b1bf9e63f496ae2cc7
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -792,10 +812,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -805,14 +827,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-g1-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -826,10 +850,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -839,14 +865,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rocketmq-broker-g1-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -860,10 +888,12 @@ data:
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -873,14 +903,16 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
     slaveTimeout=5000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -1004,7 +1036,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "97c254042b0d81c71cf3f7432ca6e4ba"
+        rmq.dev/config-checksum: e5d51db111f5a1bd89c58a05c88833cd
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -163,8 +163,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -215,6 +217,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -229,6 +234,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -306,10 +314,12 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -319,12 +329,14 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -435,7 +447,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "54b62d7c3332ef3df7a8f74b1cb0c203"
+        rmq.dev/config-checksum: bc292241d5aeceb3ee40a2634480fe06
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -477,6 +489,7 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -545,6 +558,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -555,6 +571,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -623,10 +642,12 @@ data:
     brokerRole=ASYNC_MASTER
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     heartbeatThreadPoolNums=32
@@ -636,12 +657,14 @@ data:
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    retrieveMessageFromPopRetryTopicV1=false
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
-    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -752,7 +775,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: eae8eaf7be0a78aa0710e7f3d2393d53
+        rmq.dev/config-checksum: a973762917ad981876a353895253effb
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -794,6 +817,7 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -862,6 +886,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -872,6 +899,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -248,8 +248,10 @@ spec:
         - "-Duser.timezone=Asia/Shanghai"
         - "-Dtls.server.mode=disabled"
         - "-Drocketmq.client.logUseSlf4j=true"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-4.9.7/conf:/home/rocketmq/rocketmq-4.9.7/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -304,6 +306,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -318,6 +323,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -399,11 +407,14 @@ data:
     dLegerSelfId=n0
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     deleteWhen=04
-    fileReservedTime=72
+    fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
+    transactionCheckMax=2147483647
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
@@ -420,11 +431,14 @@ data:
     dLegerSelfId=n1
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     deleteWhen=04
-    fileReservedTime=72
+    fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
+    transactionCheckMax=2147483647
     waitTimeMillsInSendQueue=1000
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
@@ -441,11 +455,14 @@ data:
     dLegerSelfId=n2
     storePathRootDir=/home/rocketmq/store
     autoCreateTopicEnable=false
+    cleanFileForciblyEnable=false
     deleteWhen=04
-    fileReservedTime=72
+    fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
+    transactionCheckMax=2147483647
     waitTimeMillsInSendQueue=1000
   logback_broker.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
@@ -707,7 +724,7 @@ spec:
         app.kubernetes.io/name: rocketmq
         rmq.dev/group: "0"
       annotations:
-        rmq.dev/config-checksum: f96cd47bfd8042720ef01e8c709c176e
+        rmq.dev/config-checksum: b622645ced2b4f5bde0e2923b81d3315
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -749,6 +766,7 @@ spec:
         - "-Duser.timezone=Asia/Shanghai"
         - "-Dtls.server.mode=disabled"
         - "-Drocketmq.client.logUseSlf4j=true"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-4.9.7/conf:/home/rocketmq/rocketmq-4.9.7/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -834,6 +852,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -844,6 +865,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -175,8 +175,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.namesrv.NamesrvStartup
         - "-c"
         - /etc/rocketmq/namesrv.conf
@@ -227,6 +229,9 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -241,6 +246,9 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -675,10 +683,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -693,12 +703,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
@@ -720,10 +732,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -738,12 +752,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
@@ -765,10 +781,12 @@ data:
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
+    cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
     deleteWhen=04
+    enableRetryTopicV2=true
     endTransactionThreadPoolNums=24
-    fileReservedTime=72
+    fileReservedTime=876000
     flushCommitLogLeastPages=0
     flushDiskType=SYNC_FLUSH
     haHousekeepingInterval=5000
@@ -783,12 +801,14 @@ data:
     putMessageFutureThreadPoolNums=4
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
+    retrieveMessageFromPopRetryTopicV1=false
     rmqReplicationGuard=expected
+    rmqReservedHours=72
     sendMessageThreadPoolNums=4
     syncControllerMetadataPeriod=2000
     timerEnableRetryUntilSuccess=true
     timerFlushIntervalMs=5000
-    transactionCheckMax=120
+    transactionCheckMax=2147483647
     transactionMetricFlushInterval=3000
     waitTimeMillsInAckQueue=1000
     waitTimeMillsInSendQueue=1000
@@ -915,7 +935,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "4a1a10515ab87084a9189134aafb73c4"
+        rmq.dev/config-checksum: "8c4af61b1e418ec85dfe6e95fc2d426f"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

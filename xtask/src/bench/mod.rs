@@ -46,7 +46,9 @@ pub fn run(args: &[String]) -> Result<()> {
         [flag] if flag == "--plan" => return plan::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--post-render" => return benchmark_post_render().and_then(ensure_budgets_met),
         [flag] if flag == "--helm-plugin" => return helm_plugin::run_benchmark().and_then(ensure_budgets_met),
-        [flag] if flag == "--cluster" => return e2e::run_scenarios(&["agent-cost", "flush-cost", "recovery-cost"]),
+        [flag] if flag == "--cluster" => {
+            return e2e::run_scenarios(&["agent-cost", "flush-cost", "retention-cost", "recovery-cost"]);
+        }
         [flag] if flag == "--acl" => return e2e::run_scenarios(&["acl-throughput"]),
         [flag] if flag == "--forward" => return e2e::run_scenarios(&["forwarding-idle"]),
         [] => DEFAULT_RUN_COUNT,

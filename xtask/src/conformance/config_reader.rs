@@ -23,8 +23,8 @@ const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 /// The file stem of `tests/tools/rocketmq/stress.yaml`, a values file that stress-tests `broker.config`.
 const STRESS_CASE_NAME: &str = "stress";
 
-/// The key that `rmq` renders for `rmq status`. No config class of RocketMQ reads it.
-const AGENT_KEY: &str = "rmqReplicationGuard";
+/// The keys that `rmq` renders for its agent. No config class of RocketMQ reads them.
+const AGENT_KEYS: [&str; 2] = ["rmqReplicationGuard", "rmqReservedHours"];
 
 /// A test case: the text of a values file and its `broker.config` settings. RocketMQ must read them back unchanged.
 struct Case {
@@ -84,7 +84,7 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
     for (role, files) in &written {
         let paths: Vec<PathBuf> = files.keys().cloned().collect();
         let key_results = rocketmq::read_configs(version, role, &paths)?;
-        let for_rocketmq = key_results.iter().filter(|key_result| key_result.key != AGENT_KEY);
+        let for_rocketmq = key_results.iter().filter(|key_result| !AGENT_KEYS.contains(&key_result.key.as_str()));
         rocketmq::check_read_as_written(&for_rocketmq.cloned().collect::<Vec<_>>())?;
         for (path, (case, lines)) in files {
             let in_file: Vec<&KeyReadResult> =

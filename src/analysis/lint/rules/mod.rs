@@ -17,6 +17,7 @@ pub(crate) mod broker_in_deployment;
 pub(crate) mod broker_name_changes;
 pub(crate) mod broker_name_clash;
 pub(crate) mod broker_value_type;
+pub(crate) mod cleaner_unsupported;
 pub(crate) mod client_list_ineffective;
 pub(crate) mod clusters_mixed;
 pub(crate) mod config_folder_hidden;
@@ -180,7 +181,7 @@ tables! {
         unpinned_address advertise_mismatch node_port_out_of_range port_clash group_stride_too_small
         node_port_range_changed host_alias_without_ip load_balancer_unknown proxy_ingress_unfit
         storage_ephemeral host_path log_volume_too_small store_too_small timer_message_loss retention_exceeds_volume
-        large_deletion_batch volume_below_minimum
+        large_deletion_batch volume_below_minimum cleaner_unsupported
         console_without_login password_in_config default_login vulnerable_version controller_port_open
         open_load_balancer open_node_port acl_incomplete client_list_ineffective
     }

@@ -5,13 +5,15 @@
 use std::ops::RangeInclusive;
 
 use super::{ChangedSetting, addresses, raft, tuning};
+use crate::analysis::plan::json::Lookup as _;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::analysis::plan::{Effect, Severity, retention, security};
 use crate::cluster::Role;
 use crate::cluster::access_control::PROVIDER_KEY;
 use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
-use crate::cluster::retention::BATCH_KEY;
+use crate::cluster::naming::AGENT_DIR;
+use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY};
 use crate::cluster::threads::BROKER_POOL_SIZES;
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::TimerConfig;
@@ -137,7 +139,23 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
 
 /// Assesses the keys that determine when brokers delete messages; `None` for other keys.
 fn assess_retention_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
+    let keep_unconsumed = || retention::keep_unconsumed(context.pair);
     Some(match setting.key {
+        RESERVED_HOURS_KEY => {
+            retention::assess_reserved_hours(setting.values.each_ref().map(|value| value.as_deref()?.parse().ok()))
+        }
+        "fileReservedTime"
+        | "cleanFileForciblyEnable"
+        | "diskSpaceCleanForciblyRatio"
+        | "timerRollWindowSlot"
+        | BATCH_KEY
+            if keep_unconsumed().contains(&true) =>
+        {
+            match keep_unconsumed() {
+                [true, true] => Verdict::Harmless("the agent keeps unconsumed messages, whatever its value"),
+                _ => Verdict::Covered,
+            }
+        }
         // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
         "fileReservedTime" if setting.is_increased() => retention::assess_longer_retention(context.pair),
         "fileReservedTime" => setting.harmful_if_lowered(Severity::Loss, |old, new| {
@@ -294,7 +312,20 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             setting.old_and_new_numbers().is_some_and(|[_, new]| (1..=1024).contains(&new)),
             "it only applies to topics that are created later",
         ),
-        "transactionCheckMax" => harmless_if(setting.is_increased_up_to(1000), "producers get more time to commit"),
+        "transactionCheckMax" => setting.harmful_if_lowered(Severity::Loss, |_, new| {
+            msg!("An open transaction is discarded after {} checks, even if they reached no producer", new)
+        }),
+        "enableRetryTopicV2" => setting.harmful_if_disabled(
+            Severity::Loss,
+            msg!("The pending retries of gRPC consumers are not delivered: keep `enableRetryTopicV2: true`"),
+        ),
+        "retrieveMessageFromPopRetryTopicV1" if context.pair.new.value.pod_spec().to_string().contains(AGENT_DIR) => {
+            Verdict::Harmless("the agent moves the pending retries to the new topics")
+        }
+        "retrieveMessageFromPopRetryTopicV1" => setting.harmful_if_disabled(
+            Severity::Loss,
+            msg!("Without the agent, the retries in the old topics of gRPC consumers are not delivered"),
+        ),
         "transactionTimeOut" => harmless_if(setting.is_increased_up_to(3_600_000), "producers get more time to commit"),
         _ => return None,
     })

@@ -20,6 +20,7 @@ use crate::analysis::discovery::volume::Volume;
 use crate::analysis::discovery::{Config, ConfigText, DiscoveredComponent, FileId, Image};
 use crate::cluster::Role;
 use crate::cluster::agent::GUARD_MARKER;
+use crate::cluster::retention::RESERVED_HOURS_KEY;
 use crate::diagnostic::msg;
 use crate::diagnostic::redact::MASK;
 use crate::rocketmq::Version;
@@ -211,7 +212,7 @@ fn assess_setting(
     let has_placeholder = values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@']));
     let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
     let has_exact_tables = tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
-    let is_ignored = is_official && has_exact_tables && definition.is_none();
+    let is_ignored = is_official && has_exact_tables && definition.is_none() && key != RESERVED_HOURS_KEY;
     let exists_in_one_version = old_definition.is_some() != new_definition.is_some();
     let verdict = if is_template && has_placeholder {
         unknown(msg!("a script sets this value"))

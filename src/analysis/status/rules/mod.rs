@@ -11,6 +11,7 @@ mod duplicate_client_id;
 mod facts_contradict;
 mod guard_missing;
 mod lag_without_consumer;
+mod log_held;
 mod messages_failing;
 mod multiple_masters;
 mod name_servers_disagree;
@@ -62,4 +63,5 @@ rules! {
     facts_contradict
     guard_missing
     queue_offsets_differ
+    log_held
 }

@@ -41,6 +41,14 @@ impl Disk {
         mounted.map(|()| Self { image, temporary_path, mount_point: dir.to_owned() })
     }
 
+    /// Allocates a share of the free space to a file, without writing to the image.
+    pub fn occupy(&self, percent: u64) -> Result<()> {
+        let disk = nix::sys::statvfs::statvfs(&self.mount_point)?;
+        let bytes = disk.blocks_available() * disk.fragment_size() / 100 * percent;
+        capture_stdout(Command::new("fallocate").arg(format!("--length={bytes}")).arg(self.mount_point.join("filler")))
+            .map(drop)
+    }
+
     /// Simulates a power failure: replaces `dirs` with their content in the disk image, which lacks unflushed writes.
     /// They must be top-level directories of the disk, and no process may be writing to them.
     pub fn lose_power(&self, dirs: &BTreeSet<PathBuf>) -> Result<()> {

@@ -113,6 +113,11 @@ impl<'a> IdleTopics<'a> {
         Ok(())
     }
 
+    /// The topic's consumer group never runs again.
+    pub fn abandon(&mut self, topic: &str) {
+        self.topics.remove(topic);
+    }
+
     /// Runs the consumers, and returns how many acknowledged messages they have never received.
     pub fn consume(&mut self) -> Result<usize> {
         let driver = self.client.driver();
@@ -145,6 +150,16 @@ fn log_directory(pod: &PodHandle) -> Result<PathBuf> {
     let store = store_of(pod)?;
     let directories = [store.join(format!("dledger-n{ordinal}/data")), store.join("commitlog")];
     directories.into_iter().find(|directory| directory.is_dir()).context("a store without a log")
+}
+
+/// Returns the sum of the offsets at which the brokers' logs begin.
+pub fn deleted_bytes(release: &Release) -> Result<u64> {
+    let mut sum = 0;
+    for pod in release.pods("broker") {
+        let first = data_files(&log_directory(&pod)?)?.into_iter().next();
+        sum += first.and_then(|file| file.file_name()?.to_str()?.parse().ok()).unwrap_or(0);
+    }
+    Ok(sum)
 }
 
 fn has_message(file: &Path) -> bool {

@@ -48,11 +48,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let unflushed = install(harness, "unflushed", ",broker.config.flushDiskType=ASYNC_FLUSH", measured)?;
     let clients = [warm_up(&flushed)?, warm_up(&unflushed)?];
 
-    let ratio = compare(&clients, "this disk", measured)?;
+    let ratio = compare(&clients, "this disk", "ASYNC_FLUSH", measured)?;
     for pod in flushed.pods("broker").iter().chain(&unflushed.pods("broker")) {
         fs::write(store_of(pod)?.join(SLOW_MARKER), "")?;
     }
-    compare(&clients, "2 ms more per flush", measured)?;
+    compare(&clients, "2 ms more per flush", "ASYNC_FLUSH", measured)?;
     drop(clients);
     harness.testbed.delete_namespaces()?;
     Assertion::Rate.check_budget(ratio >= BUDGET, || format!("{ratio:.2} of ASYNC_FLUSH; the budget is {BUDGET}"))
@@ -92,7 +92,7 @@ fn preload(objects: &mut Vec<Value>, namespace: &str, library: &Path) -> Result<
     Ok(())
 }
 
-fn warm_up(release: &Release) -> Result<Traffic<'_>> {
+pub(super) fn warm_up(release: &Release) -> Result<Traffic<'_>> {
     let topics = [MetadataEntry::topic(TOPIC, 8)];
     release
         .with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &topics, Duration::from_mins(1)))?;
@@ -103,29 +103,29 @@ fn warm_up(release: &Release) -> Result<Traffic<'_>> {
 }
 
 /// Loads the clusters in turns, and returns the median ratio of the first one's rate to the second one's.
-fn compare(clients: &[Traffic; 2], disk: &str, measured: &mut Measurements) -> Result<f64> {
+pub(super) fn compare(clients: &[Traffic; 2], case: &str, other: &str, measured: &mut Measurements) -> Result<f64> {
     let mut rates = [Vec::new(), Vec::new()];
     for round in 0..ROUNDS {
         for index in [round % 2, 1 - round % 2] {
             rates[index].push(clients[index].driver().run_load(TOPIC, ROUND_TIME)?.sends);
         }
     }
-    let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(flushed, unflushed)| flushed / unflushed).collect();
+    let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(first, second)| first / second).collect();
     let ratio = median(&mut ratios);
-    let [flushed, unflushed] = rates.map(|mut rates| median(&mut rates));
-    let result = format!("{flushed:.0} sends per second, and {unflushed:.0} with ASYNC_FLUSH");
-    log_note(measured, format!("{disk}: {result}; a median ratio of {ratio:.2}, of {ratios:.2?}"));
+    let [first, second] = rates.map(|mut rates| median(&mut rates));
+    let result = format!("{first:.0} sends per second, and {second:.0} with {other}");
+    log_note(measured, format!("{case}: {result}; a median ratio of {ratio:.2}, of {ratios:.2?}"));
     Ok(ratio)
 }
 
 /// Keeps the nodes' volumes in a directory on disk instead of in memory, until it is dropped.
-struct RealVolumes {
+pub(super) struct RealVolumes {
     directory: PathBuf,
     mount_points: Vec<PathBuf>,
 }
 
 impl RealVolumes {
-    fn mount(testbed: &Testbed) -> Result<Self> {
+    pub(super) fn mount(testbed: &Testbed) -> Result<Self> {
         let mut volumes =
             Self { directory: testbed.tools.project.join("target/e2e/volumes"), mount_points: Vec::new() };
         for (node, _) in NODES {

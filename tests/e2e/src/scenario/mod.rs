@@ -217,6 +217,7 @@ pub const ALL: &[&Scenario] = &[
     &master_suspected::SCENARIO,
     &agent_cost::SCENARIO,
     &flush_cost::SCENARIO,
+    &retention::cost::SCENARIO,
     &agent_off::SCENARIO,
     &agent_off::OTHER_MODES,
     &controller_frozen::SCENARIO,
@@ -284,7 +285,11 @@ pub const ALL: &[&Scenario] = &[
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,
     &alerts::SCENARIO,
-    &retention::SCENARIO,
+    &retention::CONTROLLER,
+    &retention::STANDALONE,
+    &retention::REPLICATED,
+    &retention::DLEDGER,
+    &retention::stock::SCENARIO,
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,
     &group_avoidance::SCENARIO,
@@ -427,7 +432,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 18;
+        let named_tier_count = 19;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

@@ -81,6 +81,20 @@ pub(super) fn measure_broker_cpu(release: &Release, duration: Duration) -> Resul
     Ok(cpu)
 }
 
+/// Returns the cores that the threads with this name prefix use, in the broker where they use most.
+pub(super) fn measure_threads(release: &Release, prefix: &str, duration: Duration) -> Result<f64> {
+    let before = thread_times(release)?;
+    sleep(duration);
+    let is_named =
+        |thread: Pid| fs::read_to_string(format!("/proc/{thread}/comm")).is_ok_and(|it| it.starts_with(prefix));
+    let used = thread_times(release)?.into_iter().map(|(pod, threads)| {
+        let earlier = |thread: Pid| before.get(&pod).and_then(|threads| threads.get(&thread)).copied();
+        let named = threads.into_iter().filter(|(thread, _)| is_named(*thread));
+        named.map(|(thread, time)| time.saturating_sub(earlier(thread).unwrap_or_default())).sum::<Duration>()
+    });
+    Ok(used.max().unwrap_or_default().div_duration_f64(duration))
+}
+
 /// Returns the CPU time of each thread, by Pod.
 fn thread_times(release: &Release) -> Result<BTreeMap<String, BTreeMap<Pid, Duration>>> {
     let mut times = BTreeMap::new();

@@ -70,9 +70,7 @@ fn build_agent() -> Result<Vec<u8>> {
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
     outer.extend(entry_classes);
     outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
-    let packed = pack::pack(&others)?;
-    outer.push(("dev/rmq/agent/classes.strings".to_owned(), packed.strings));
-    outer.push(("dev/rmq/agent/classes.rest".to_owned(), packed.rest));
+    outer.extend(pack::pack(&others)?.map(|(extension, bytes)| (format!("dev/rmq/agent/classes.{extension}"), bytes)));
     zip::build_archive(&outer)
 }
 

@@ -1,76 +1,93 @@
 //! Packs class files so that deflate compresses them better. `Launcher.java` unpacks them.
 //!
 //! Classes repeat each other's string constants, mostly from further away than deflate's window of 32 KiB. Each string
-//! is therefore stored once. All numbers have two bytes, and a block is a length and that many bytes.
+//! is therefore stored once, and similar bytes share a file. All numbers have two bytes.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
-/// The offset of `constant_pool_count` in a class file (JVM specification, 4.1).
+/// The offsets of `constant_pool_count` and of the first constant in a class file (JVM specification, 4.1).
 const POOL_COUNT_OFFSET: usize = 8;
+const POOL_OFFSET: usize = 10;
 
-/// The two files that replace the class files.
-pub struct Packed {
-    /// The number of strings, and a block for each. Then the number of classes, and for each class: the index of its
-    /// file name, the number of its string constants, and their indexes.
-    pub strings: Vec<u8>,
-    /// For each class: a block with the bytes before each string constant, and one with the bytes after the last.
-    pub rest: Vec<u8>,
+/// The tag of a string constant, and a tag that no constant has, for a string's first occurrence.
+const STRING_TAG: u8 = 1;
+const NEW_STRING_TAG: u8 = 2;
+
+/// The files that replace the class files.
+#[derive(Default)]
+struct Packer<'a> {
+    /// The length and the bytes of each distinct string.
+    text: Vec<u8>,
+    /// The number of each string that has occurred before.
+    index: Vec<u8>,
+    /// For each class: the tag of its file name, the size of its constant pool, and the constants without their strings.
+    pool: Vec<u8>,
+    /// The number of classes. For each class: its first eight bytes, and the length and the bytes after its pool.
+    rest: Vec<u8>,
+    numbers: BTreeMap<&'a [u8], usize>,
 }
 
-/// Packs pairs of file name and contents.
-pub fn pack(classes: &[(String, Vec<u8>)]) -> Result<Packed> {
-    let mut packed = Packed { strings: Vec::new(), rest: Vec::new() };
-    let mut strings_by_class = Vec::new();
-    let mut table = BTreeSet::new();
+/// Packs pairs of file name and contents. Returns the extension and the contents of each packed file.
+pub fn pack(classes: &[(String, Vec<u8>)]) -> Result<[(&'static str, Vec<u8>); 4]> {
+    let mut packer = Packer::default();
+    push_number(&mut packer.rest, classes.len())?;
     for (name, class) in classes {
-        let strings = extract_strings(class, &mut packed.rest).with_context(|| format!("cannot pack {name}"))?;
-        table.extend(strings.iter().copied().chain([name.as_bytes()]));
-        strings_by_class.push((name.as_bytes(), strings));
+        packer.add_string(name.as_bytes())?;
+        packer.add_class(class).with_context(|| format!("cannot pack {name}"))?;
     }
-
-    let table = Vec::from_iter(table);
-    push_number(&mut packed.strings, table.len())?;
-    for string in &table {
-        push_block(&mut packed.strings, string)?;
-    }
-    let index_of = |string: &[u8]| table.partition_point(|other| *other < string);
-    push_number(&mut packed.strings, classes.len())?;
-    for (name, strings) in strings_by_class {
-        for number in [index_of(name), strings.len()].into_iter().chain(strings.into_iter().map(index_of)) {
-            push_number(&mut packed.strings, number)?;
-        }
-    }
-    Ok(packed)
+    Ok([("text", packer.text), ("index", packer.index), ("pool", packer.pool), ("rest", packer.rest)])
 }
 
-/// Returns the string constants of a class, and appends the blocks around them to `rest`.
-fn extract_strings<'a>(class: &'a [u8], rest: &mut Vec<u8>) -> Result<Vec<&'a [u8]>> {
-    let number_at = |offset: usize| usize::from(u16::from_be_bytes([class[offset], class[offset + 1]]));
-    let mut strings = Vec::new();
-    let (mut block_start, mut offset, mut slot) = (0, POOL_COUNT_OFFSET + 2, 1);
-    while slot < number_at(POOL_COUNT_OFFSET) {
-        let tag = class[offset];
-        offset += 1;
-        // The tags of Java 8 (JVM specification, 4.4). A long and a double occupy two slots.
-        offset += match tag {
-            1 => {
-                push_block(rest, &class[block_start..offset])?;
-                block_start = offset + 2 + number_at(offset);
-                strings.push(&class[offset + 2..block_start]);
-                block_start - offset
-            }
-            7 | 8 | 16 => 2,
-            15 => 3,
-            3 | 4 | 9..=12 | 18 => 4,
-            5 | 6 => 8,
-            _ => bail!("unknown constant pool tag {tag}"),
-        };
-        slot += if matches!(tag, 5 | 6) { 2 } else { 1 };
+impl<'a> Packer<'a> {
+    fn add_string(&mut self, string: &'a [u8]) -> Result<()> {
+        if let Some(number) = self.numbers.get(string) {
+            self.pool.push(STRING_TAG);
+            return push_number(&mut self.index, *number);
+        }
+        self.numbers.insert(string, self.numbers.len());
+        self.pool.push(NEW_STRING_TAG);
+        push_block(&mut self.text, string)
     }
-    push_block(rest, &class[block_start..])?;
-    Ok(strings)
+
+    fn add_class(&mut self, class: &'a [u8]) -> Result<()> {
+        let number_at = |offset: usize| u16::from_be_bytes([class[offset], class[offset + 1]]);
+        let count = number_at(POOL_COUNT_OFFSET);
+        ensure!(i16::try_from(count).is_ok(), "the constant pool is too large");
+        self.rest.extend(&class[..POOL_COUNT_OFFSET]);
+        self.pool.extend(count.to_be_bytes());
+
+        let (mut offset, mut slot) = (POOL_OFFSET, 1);
+        while slot < count {
+            let tag = class[offset];
+            offset += 1;
+            // The tags of Java 8 (JVM specification, 4.4), with the bytes of references and the other bytes.
+            let (references, others) = match tag {
+                STRING_TAG => (0, 2 + usize::from(number_at(offset))),
+                7 | 8 | 16 => (2, 0),
+                9..=12 => (4, 0),
+                15 => (0, 3),
+                3 | 4 | 18 => (0, 4),
+                5 | 6 => (0, 8),
+                _ => bail!("unknown constant pool tag {tag}"),
+            };
+            if tag == STRING_TAG {
+                self.add_string(&class[offset + 2..offset + others])?;
+            } else {
+                self.pool.push(tag);
+                // A reference to a later slot is mostly to the next ones, so it is stored as a negative distance.
+                for target in (offset..offset + references).step_by(2).map(number_at) {
+                    self.pool.extend(if target > slot { slot.wrapping_sub(target) } else { target }.to_be_bytes());
+                }
+                self.pool.extend(&class[offset..offset + others]);
+            }
+            offset += references + others;
+            // A long and a double occupy two slots.
+            slot += if matches!(tag, 5 | 6) { 2 } else { 1 };
+        }
+        push_block(&mut self.rest, &class[offset..])
+    }
 }
 
 fn push_number(output: &mut Vec<u8>, number: usize) -> Result<()> {

@@ -34,6 +34,9 @@ public final class JavaAgent {
             Client.daemon(() -> flushRaftLog(pod)).start();
             return;
         }
+        if (words.contains("classes")) {
+            return;
+        }
         try {
             pod.clearState();
             Client client = Client.forPod();

@@ -6,7 +6,10 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,7 +19,15 @@ import java.util.Map;
  * Only {@link #loadWithServerClasses} lets them see RocketMQ's classes.
  */
 public final class Launcher extends ClassLoader {
+    private static final int STRING_TAG = 1;
+    private static final int NEW_STRING_TAG = 2;
+
     private final Map<String, byte[]> classes = new HashMap<>();
+    private final List<byte[]> strings = new ArrayList<>();
+    private final DataInputStream text;
+    private final DataInputStream index;
+    private final DataInputStream pool;
+    private final DataInputStream rest;
 
     private Launcher() throws IOException {
         this(getSystemClassLoader().getParent());
@@ -24,41 +35,64 @@ public final class Launcher extends ClassLoader {
 
     private Launcher(ClassLoader parent) throws IOException {
         super(parent);
-        try (DataInputStream index = open("classes.strings");
-                DataInputStream rest = open("classes.rest")) {
-            byte[][] strings = new byte[index.readUnsignedShort()][];
-            for (int i = 0; i < strings.length; i++) {
-                strings[i] = readBlock(index);
-            }
-            for (int remaining = index.readUnsignedShort(); remaining > 0; remaining--) {
-                String name =
-                        new String(strings[index.readUnsignedShort()], StandardCharsets.UTF_8);
-                classes.put(name, unpackClass(strings, index, rest));
-            }
+        text = open("text");
+        index = open("index");
+        pool = open("pool");
+        rest = open("rest");
+        for (int remaining = rest.readUnsignedShort(); remaining > 0; remaining--) {
+            String name = new String(readString(pool.readByte()), StandardCharsets.UTF_8);
+            classes.put(name, unpackClass());
+        }
+        strings.clear();
+        for (DataInputStream input : Arrays.asList(text, index, pool, rest)) {
+            input.close();
         }
     }
 
-    private static byte[] unpackClass(byte[][] strings, DataInputStream index, DataInputStream rest)
-            throws IOException {
+    private byte[] unpackClass() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream output = new DataOutputStream(bytes);
-        for (int remaining = index.readUnsignedShort(); remaining > 0; remaining--) {
-            byte[] string = strings[index.readUnsignedShort()];
-            output.write(readBlock(rest));
-            output.writeShort(string.length);
-            output.write(string);
+        output.writeLong(rest.readLong());
+        int count = pool.readShort();
+        output.writeShort(count);
+        for (int slot = 1; slot < count; slot++) {
+            int tag = pool.readByte();
+            output.writeByte(tag == NEW_STRING_TAG ? STRING_TAG : tag);
+            if (tag <= NEW_STRING_TAG) {
+                byte[] string = readString(tag);
+                output.writeShort(string.length);
+                output.write(string);
+            } else if (tag == 5 || tag == 6) {
+                output.writeLong(pool.readLong());
+                slot++;
+            } else if (tag == 3 || tag == 4 || tag == 15 || tag == 18) {
+                output.write(read(pool, tag == 15 ? 3 : 4));
+            } else {
+                for (int references = tag >= 9 && tag <= 12 ? 2 : 1; references > 0; references--) {
+                    int target = pool.readShort();
+                    output.writeShort(target < 0 ? slot - target : target);
+                }
+            }
         }
-        output.write(readBlock(rest));
+        output.write(read(rest, rest.readUnsignedShort()));
         return bytes.toByteArray();
     }
 
-    private static DataInputStream open(String name) {
-        return new DataInputStream(
-                new BufferedInputStream(Launcher.class.getResourceAsStream(name)));
+    private byte[] readString(int tag) throws IOException {
+        if (tag == NEW_STRING_TAG) {
+            strings.add(read(text, text.readUnsignedShort()));
+        }
+        return strings.get(tag == NEW_STRING_TAG ? strings.size() - 1 : index.readUnsignedShort());
     }
 
-    private static byte[] readBlock(DataInputStream input) throws IOException {
-        byte[] block = new byte[input.readUnsignedShort()];
+    private static DataInputStream open(String extension) {
+        return new DataInputStream(
+                new BufferedInputStream(
+                        Launcher.class.getResourceAsStream("classes." + extension)));
+    }
+
+    private static byte[] read(DataInputStream input, int length) throws IOException {
+        byte[] block = new byte[length];
         input.readFully(block);
         return block;
     }

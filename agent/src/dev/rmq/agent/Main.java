@@ -11,14 +11,24 @@ import java.util.List;
 public final class Main {
     private Main() {}
 
-    /** Runs the command that the first argument names. */
+    /** Runs the command that the first argument names, or starts a name server. */
     public static void main(String[] args)
-            throws IOException, GeneralSecurityException, InterruptedException {
+            throws IOException,
+                    GeneralSecurityException,
+                    InterruptedException,
+                    ReflectiveOperationException {
+        if (args.length > 0 && args[0].endsWith(".NamesrvStartup")) {
+            Class<?> startup = ClassLoader.getSystemClassLoader().loadClass(args[0]);
+            Launcher.loadWithServerClasses("dev.rmq.store.NameServer")
+                    .getMethod("run", Class.class, String[].class)
+                    .invoke(null, startup, Arrays.copyOfRange(args, 1, args.length));
+            return;
+        }
         JsonLines.install();
         if (args.length == 0) {
             System.err.println(
                     "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync |"
-                            + " inspect | rebuild [ARG...]");
+                            + " inspect | rebuild | release [ARG...]");
             System.exit(2);
         }
         List<String> arguments = Arrays.asList(args).subList(1, args.length);

@@ -43,8 +43,13 @@ public final class Pod {
 
     /** Returns the config that the broker started with. The ConfigMap may be newer. */
     public Properties config() throws IOException {
-        Path own = Paths.get("/run/broker.conf");
-        return read(Files.isReadable(own) ? own : Paths.get("/run/rocketmq", name + CONFIG_SUFFIX));
+        for (String path : new String[] {"/run/broker", "/run/rocketmq/" + name}) {
+            if (Files.isReadable(Paths.get(path + CONFIG_SUFFIX))) {
+                return read(Paths.get(path + CONFIG_SUFFIX));
+            }
+        }
+        // Standalone and DLedger brokers keep no copy.
+        return read(Paths.get("/etc/rocketmq", name + CONFIG_SUFFIX));
     }
 
     /** Returns the broker group, with the members that the ConfigMap lists now. */

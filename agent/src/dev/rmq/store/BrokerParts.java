@@ -3,11 +3,16 @@ package dev.rmq.store;
 import dev.rmq.agent.ha.Relay;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.forward.Forwarding;
+import dev.rmq.retention.OldRetries;
+import dev.rmq.retention.QueueGaps;
+import dev.rmq.retention.Retention;
 
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 
 /** The agent's parts that use a broker's classes, such as the replication guard. */
 public final class BrokerParts {
@@ -15,6 +20,29 @@ public final class BrokerParts {
 
     /** The broker starts without a part that fails, and the log says so. */
     public static void install(BrokerController broker) {
+        boolean isVersion5 = isVersion5();
+        if (isVersion5) {
+            installVersion5(broker);
+        }
+        try {
+            if (broker.getMessageStoreConfig().isEnableDLegerCommitLog()) {
+                QueueGaps.install(broker);
+            }
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the repair of a lagging follower's queues", e);
+        }
+        try {
+            Retention.install(broker, isVersion5);
+        } catch (IOException | GeneralSecurityException | LinkageError | RuntimeException e) {
+            reportMissing("the cleaner, so no message is ever deleted", e);
+        }
+    }
+
+    static boolean isVersion5() {
+        return !MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION).startsWith("V4");
+    }
+
+    private static void installVersion5(BrokerController broker) {
         try {
             StoreRepair.flushAfterKill(broker.getMessageStoreConfig().getStorePathRootDir());
         } catch (IOException | LinkageError | RuntimeException e) {
@@ -31,6 +59,23 @@ public final class BrokerParts {
             } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
                 reportMissing("the master's offsets of idle queues", e);
             }
+        }
+        try {
+            if (!hasGuard) {
+                Unguarded.install(broker);
+            }
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            reportMissing("the protection of retries on a full disk", e);
+        }
+        try {
+            OverdueTimers.install(broker.getTimerMessageStore(), broker.getMessageStoreConfig());
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("the timer messages of a long stop", e);
+        }
+        try {
+            OldRetries.install(broker);
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the retries in topics with the old names", e);
         }
         try {
             // The guard has read the previous run's file by now.

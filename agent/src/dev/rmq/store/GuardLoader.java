@@ -24,7 +24,7 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
                     .invoke(null, broker);
         } catch (IOException | ReflectiveOperationException | LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            System.out.println("rmq-agent: cannot install the replication guard: " + cause);
+            System.out.println("rmq-agent: cannot install its parts in the broker: " + cause);
         }
     }
 }

@@ -100,8 +100,8 @@ final class ReplicationGuard {
         broker.getConfiguration().registerConfig(marker);
     }
 
-    private static List<PutMessageHook> backgroundWrites(
-            BrokerController broker, Replication replication) throws ReflectiveOperationException {
+    static List<PutMessageHook> backgroundWrites(BrokerController broker, Replication replication)
+            throws ReflectiveOperationException {
         MessageStore store = broker.getMessageStore();
         Revival revival = new Revival(broker.getAckMessageProcessor());
         return Arrays.asList(

@@ -41,6 +41,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Returns the consequences that can cost messages or availability.
 fn risks(cluster: &Cluster) -> Vec<Message> {
     let mut risks = Vec::new();
+    if !cluster.brokers.deletes_unconsumed {
+        risks.push(msg!("brokers delete unconsumed messages, as with `broker.deleteUnconsumed: true`"));
+    }
     if *cluster.mode == Mode::Controller {
         risks.push(msg!("a failover can lose acknowledged messages and retries"));
         risks.push(msg!("a power loss can erase the controllers' latest elections"));

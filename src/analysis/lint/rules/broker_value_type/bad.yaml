@@ -1,3 +1,4 @@
 broker:
+  deleteUnconsumed: true
   config:
     fileReservedTime: 7d  # RMQ303

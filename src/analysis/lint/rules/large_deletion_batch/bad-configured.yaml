@@ -1,3 +1,4 @@
 broker:
+  deleteUnconsumed: true
   config:
     deleteFileBatchMax: 10  # RMQ609

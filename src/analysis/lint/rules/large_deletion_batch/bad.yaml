@@ -1,1 +1,2 @@
 mode: dledger  # RMQ609
+broker: {deleteUnconsumed: true}

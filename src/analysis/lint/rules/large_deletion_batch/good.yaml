@@ -2,3 +2,4 @@ mode: dledger
 broker:
   persistence:
     size: 100Gi
+  deleteUnconsumed: true

@@ -1,9 +1,9 @@
-//! A volume that cannot hold the expected `traffic` for the whole retention period.
+//! A volume that holds only a short backlog of the expected `traffic`, or less than the retention period.
 //!
 //! Sources: see `cluster::retention`.
 
 use super::{ModelCheck, Rule};
-use crate::cluster::retention::{Retention, approximate_duration};
+use crate::cluster::retention::{LONGEST_RETRY_SECONDS, Retention, approximate_duration};
 use crate::cluster::{Cluster, Fact};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::{PersistenceType, Traffic};
@@ -50,6 +50,9 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
         let message = msg!("the retention is unknown: `hostPath` and `emptyDir` volumes have no fixed size");
         return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed_gib)));
     }
+    if retention.keeps_unconsumed {
+        return check_backlog(cluster, traffic, bytes_per_second);
+    }
     // `None` means that the volume holds the whole retention period.
     let Some(kept_seconds) = retention.seconds_kept_if_full(bytes_per_second) else {
         return check_deletion_rate(cluster, traffic, bytes_per_second);
@@ -84,6 +87,38 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
         msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed_gib)
     };
     Some(traffic.warning(CODE, message).help(help))
+}
+
+/// States how long a backlog the volume holds, if that is less than the retention. One failing message can hold the
+/// log until its next retry, so a shorter backlog than that is a warning.
+fn check_backlog(cluster: &Cluster, traffic: &Fact<Traffic>, bytes_per_second: u64) -> Option<Diagnostic> {
+    let retention = Retention::new(cluster);
+    let seconds = retention.backlog_seconds(bytes_per_second);
+    let hours = retention.hours.max(LONGEST_RETRY_SECONDS / 3600);
+    if seconds >= hours * 3600 {
+        return None;
+    }
+
+    let message = msg!(
+        "a {} volume holds a backlog of {}: if a consumer group falls further behind, brokers reject new messages",
+        cluster.brokers.persistence.size,
+        approximate_duration(seconds)
+    );
+    let finding = if seconds < LONGEST_RETRY_SECONDS {
+        traffic.warning(CODE, message).note("a single message that waits for a retry can hold two hours of messages")
+    } else {
+        traffic.info(CODE, message)
+    };
+    let needed_gib = Retention { hours, ..retention }.recommended_gibibytes(bytes_per_second);
+    Some(finding.help(if needed_gib > MAX_VOLUME_GIBIBYTES {
+        msg!(
+            "check `traffic`, or add broker groups: for {} hours, each broker would need {}Ti",
+            hours,
+            needed_gib >> 10
+        )
+    } else {
+        msg!("for a backlog of {} hours, give each broker {}Gi in `broker.persistence.size`", hours, needed_gib)
+    }))
 }
 
 /// Reports traffic that exceeds one deletion batch per `cleanResourceInterval`.

@@ -21,7 +21,9 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     check_version(cluster, diagnostics);
-    diagnostics.extend(check_delay_levels(cluster).into_iter().collect());
+    if !cluster.keeps_unconsumed() {
+        diagnostics.extend(check_delay_levels(cluster).into_iter().collect());
+    }
 }
 
 /// Unlike a timer message, a message with a delay level is not rewritten while it waits.

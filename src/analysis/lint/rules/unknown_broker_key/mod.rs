@@ -11,7 +11,7 @@ use super::{Check, LintContext, ModelCheck, Rule, ServerConfig, broker_value_typ
 use crate::analysis::lint::shared::config_keys::{
     ignored_key_severity, intended_key, is_same_key, key_prefix, newest_key_definition, redacted_key,
 };
-use crate::cluster::agent::GUARD_MARKER;
+use crate::cluster::agent::is_agent_setting;
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::{ConfigEntry, KnownKeys, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
@@ -54,7 +54,9 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         // RocketMQ 5.3.2 reads this key, but `rmq` checks that version against the key list of 5.3.0, which lacks it.
         let is_unlisted_key = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
         let is_known = |key: &str| is_derived(key) || is_unlisted_key(key) || keys.table.broker_key(key).is_some();
-        let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key) && !is_guard_marker(entry);
+        let is_rendered =
+            |entry: &ConfigEntry| input_kind == ModelSource::Manifests && is_agent_setting(&entry.key, &entry.value);
+        let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key) && !is_rendered(entry);
         for entry in config.iter().filter(is_unknown).take(MAX_FINDINGS) {
             diagnostics.push(match input_kind {
                 ModelSource::Values => finding_for_values(*keys, **version, entry),
@@ -62,11 +64,6 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             });
         }
     }
-}
-
-/// Returns true for the line that `rmq` renders for `rmq status`.
-fn is_guard_marker(entry: &ConfigEntry) -> bool {
-    (entry.key.as_str(), entry.value.as_str()) == GUARD_MARKER
 }
 
 /// Returns the finding for an unknown key, without a help text. If `keys` is the list of another version, the finding
@@ -137,7 +134,7 @@ pub(crate) fn describe_key_absence(absence: Absence) -> Message {
 /// `broker-value-type` rule checks the value.
 fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (file, name) = (config.file_kind(), entry.key.as_str());
-    if config.is_checked_by_model || is_guard_marker(entry) {
+    if config.is_checked_by_model || is_agent_setting(&entry.key, &entry.value) {
         return None;
     }
     // RocketMQ corrected the spelling of `mapedFileSizeCommitLog` and `mapedFileSizeConsumeQueue` in 4.5.2.

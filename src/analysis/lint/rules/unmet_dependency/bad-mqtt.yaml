@@ -1,3 +1,4 @@
 broker:
+  deleteUnconsumed: true
   config:
     enableLmq: true  # RMQ342

@@ -86,7 +86,8 @@ fn check_send_buffers(cluster: &Cluster) -> Option<Diagnostic> {
 }
 
 fn check_transactions(cluster: &Cluster) -> Option<Diagnostic> {
-    let retention_ms = number(cluster, "fileReservedTime")?.saturating_mul(3_600_000);
+    let hours = number(cluster, "fileReservedTime").filter(|_| !cluster.keeps_unconsumed())?;
+    let retention_ms = hours.saturating_mul(3_600_000);
     let mut entries = ["transactionTimeOut", "transactionCheckInterval"]
         .into_iter()
         .filter(|key| number(cluster, key).is_some_and(|delay| delay >= retention_ms && retention_ms > 0));

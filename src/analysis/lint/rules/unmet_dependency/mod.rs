@@ -145,8 +145,9 @@ fn check_kv_config(cluster: &Cluster) -> Option<Diagnostic> {
     let features = [(ConfigFile::Broker, "enableLmq"), (ConfigFile::NameServer, "orderMessageEnable")];
     let mut entries = features.into_iter().filter_map(|(file, key)| cluster.config_entry(file, key));
     let entry = entries.find(|entry| entry.value.eq_ignore_ascii_case("true"))?;
-    let warning = entry
-        .key
-        .warning(CODE, "a rollout erases the name servers' KV config, which RocketMQ MQTT and ordered topics use");
+    let warning = entry.key.warning(
+        CODE,
+        "name servers without a volume cannot keep the KV config, which RocketMQ MQTT and ordered topics use",
+    );
     Some(warning.help(msg!("set `{}`", "namesrv.persistence.enabled: true")))
 }

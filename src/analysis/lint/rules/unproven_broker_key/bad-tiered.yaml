@@ -1,4 +1,5 @@
 broker:
+  deleteUnconsumed: true
   config:
     popConsumerKVServiceEnable: true  # RMQ406
     popConsumerKVServiceInit: true

@@ -1,4 +1,5 @@
 broker:
+  deleteUnconsumed: true
   config:
     timerRocksDBEnable: true  # RMQ406
   resources: {limits: {memory: 6Gi}}

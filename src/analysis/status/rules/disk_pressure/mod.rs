@@ -6,6 +6,7 @@ use crate::analysis::status::format::{duration, printable};
 use crate::analysis::status::outcome::Outcome;
 use crate::analysis::status::snapshot::Broker;
 use crate::analysis::status::topology::{Group, Topology};
+use crate::cluster::retention::FULL_PERCENT;
 use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 806, name: "disk-pressure" };
@@ -34,7 +35,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
                 outcome.unknown(msg!("these brokers did not report their statistics"), Some(&name));
             }
         }
-        if let Some(master) = group.master() {
+        if let Some(master) = group.master().filter(|master| !master.keeps_unconsumed()) {
             check_retention(topology, group, master, outcome);
         }
     }
@@ -43,8 +44,12 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 /// Reports a broker whose disk usage, `percent`, is near or above the limit at which it deletes or rejects messages.
 fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
     // RocketMQ clamps the limit. Version 4.9 has no such key, and uses the default.
-    let rejects_above = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
-    let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
+    let stock_limit = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
+    let (rejects_above, help) = if broker.keeps_unconsumed() {
+        (FULL_PERCENT, msg!("let the consumers catch up, remove other data from the disk, or expand the volume"))
+    } else {
+        (stock_limit, msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages"))
+    };
     if percent > rejects_above {
         let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
         let finding = Diagnostic::error(CODE, message).help(help);

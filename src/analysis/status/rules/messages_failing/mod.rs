@@ -28,9 +28,8 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             outcome.report_consumer(&group.name, evidence.into_iter().fold(finding, Diagnostic::note));
         } else if group.dead_letters > 0 {
             let message = msg!("consumer group `{}` has earlier dead letters: {}", name, group.dead_letters);
-            outcome.report(
-                Diagnostic::info(CODE, message).help(msg!("read the topic `%DLQ%{}` before the retention ends", name)),
-            );
+            outcome
+                .report(Diagnostic::info(CODE, message).help(msg!("read the topic `%DLQ%{}`, or discard them", name)));
         } else {
             outcome.pass();
         }

@@ -1,6 +1,6 @@
 //! Unconsumed messages that a broker has deleted, or soon will.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::status::consumers::{self, Wait};
 use crate::analysis::status::format::{duration, printable};
@@ -18,12 +18,14 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             group.master().and_then(|master| topology.message_lifetime(master)).map(|seconds| (group.name, seconds)),
         );
     }
+    let masters = topology.groups.values().filter_map(|group| Some((group.name, group.master()?)));
+    let keeping: BTreeSet<_> = masters.filter(|(_, master)| master.keeps_unconsumed()).map(|(name, _)| name).collect();
     for (group, clients) in consumers::assessable(topology, outcome) {
         let backlog = group.backlog(topology);
         let mut is_unknown = backlog.is_incomplete
             || (group.is_broadcasting() && clients.iter().any(|client| client.overdue != Some(0)));
         let mut worst: Option<(u64, u64, &Queue)> = None;
-        for queue in &backlog.queues {
+        for queue in backlog.queues.iter().filter(|queue| !keeping.contains(queue.broker_group.as_str())) {
             let lifetime = lifetimes.get(queue.broker_group.as_str()).copied();
             match lifetime.map(|lifetime| (lifetime, queue.wait(topology, lifetime / 5 * 4))) {
                 None | Some((_, Wait::Unknown)) => is_unknown = true,
@@ -58,7 +60,11 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             outcome.pass();
             continue;
         };
-        let help = msg!("raise `fileReservedTime` and the volume size to gain time; then let the group catch up");
+        let help = if keeping.is_empty() {
+            msg!("raise `fileReservedTime` and the volume size to gain time; then let the group catch up")
+        } else {
+            msg!("the group was released, or lost them before the upgrade; start it, or delete it")
+        };
         outcome.headline = Some(msg!("Unconsumed messages are at risk of deletion."));
         outcome.report_consumer(&group.name, finding.help(help));
     }

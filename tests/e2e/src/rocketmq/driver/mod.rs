@@ -19,7 +19,8 @@ use serde_json::Value;
 
 use super::history::{History, TopicStats};
 use crate::deadline::Deadline;
-use replies::{AcknowledgedSince, ConsumerStats, LoadRates, ProducerStats, Status, TopicContents};
+pub use replies::ProducerStats;
+use replies::{AcknowledgedSince, ConsumerStats, LoadRates, Status, TopicContents};
 
 pub mod replies;
 

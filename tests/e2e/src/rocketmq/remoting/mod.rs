@@ -27,6 +27,8 @@ const RESPONSE_FLAG: u32 = 1;
 /// RocketMQ's request codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestCode {
+    /// Stores a message.
+    Send = 10,
     /// Commits a consumer group's offset in a queue.
     UpdateConsumerOffset = 15,
     /// Creates or updates a topic on one broker.
@@ -61,6 +63,8 @@ pub enum RequestCode {
     SyncState = 1006,
     /// Receives messages as a proxy does for a gRPC consumer.
     Pop = 200_050,
+    /// Changes when a received message is delivered again.
+    ChangeInvisibleTime = 200_053,
 }
 
 /// A remoting request.
@@ -215,11 +219,18 @@ pub struct Response {
     opaque: i32,
     flag: u32,
     remark: Option<String>,
+    #[serde(default, rename = "extFields")]
+    pub fields: BTreeMap<String, String>,
     #[serde(skip)]
     body: Vec<u8>,
 }
 
 impl Response {
+    /// Returns true if the body, such as a list of messages, contains this text.
+    pub fn contains(&self, text: &str) -> bool {
+        String::from_utf8_lossy(&self.body).contains(text)
+    }
+
     /// Parses the body as JSON.
     pub fn body<T: DeserializeOwned>(&self) -> Result<T> {
         loose_json::read(&self.body)

@@ -48,6 +48,9 @@ const SMALL_CLUSTER_VALUES: &str =
 /// The series that only controller mode exports. Its alert fires without it, so the `alerts` scenario covers it.
 const CONTROLLER_MODE_SERIES: &str = "rmq_replication_guard_complete";
 
+/// The series that exist only with a backlog or dead letters. The scenario `retention-standalone` covers them.
+const FAULT_SERIES: [&str; 2] = ["rmq_log_held_percent", "rmq_dead_letters"];
+
 /// The time to wait for metric data. A `rate()` has no result until Prometheus has scraped twice.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -63,9 +66,13 @@ fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Re
     let controller_mode_objects = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panel_queries(&release.objects)?;
     queries.extend(alert_queries(&controller_mode_objects)?);
-    queries.retain(|query| !query.contains(CONTROLLER_MODE_SERIES));
+    let is_expected = |query: &String| !FAULT_SERIES.iter().any(|series| query.contains(series));
+    queries.retain(|query| !query.contains(CONTROLLER_MODE_SERIES) && is_expected(query));
     await_all_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
-    await_panel_data(&prometheus, &panel_queries(&release.objects)?)?;
+    await_panel_data(
+        &prometheus,
+        &panel_queries(&release.objects)?.into_iter().filter(is_expected).collect::<Vec<_>>(),
+    )?;
     measured.notes.push(format!("{} series in {} queries", metric_names(&queries).len(), queries.len()));
     check_missing_series_detected(&prometheus, &queries)?;
     drop(traffic);

@@ -47,9 +47,10 @@ const STORAGE_ALERTS: &[ExpectedAlert] = &[
     ("RocketMQConsumersBehind", "critical"),
     ("RocketMQConsumersGone", "critical"),
     ("RocketMQDiskAlmostFull", "critical"),
-    ("RocketMQRetentionShort", "warning"),
-    ("RocketMQUnconsumedNearDeletion", "critical"),
 ];
+/// Other data leaves little room for messages. The scenario `retention-standalone` awaits these alerts.
+const BACKLOG_ALERTS: &[ExpectedAlert] =
+    &[("RocketMQBacklogFillsDisk", "warning"), ("RocketMQBacklogFillsDisk", "critical")];
 const ONE_OF_EACH_ALERTS: &[ExpectedAlert] = &[
     ("RocketMQAclSyncUnready", "warning"),
     ("RocketMQControllerMissing", "warning"),
@@ -154,13 +155,11 @@ impl OnCall<'_> {
         self.traffic.driver().stop_consuming(TOPIC, "leaving")?;
         fill_disk(&disk_of(self.release, &self.release.pod(&master)?.node), 0.72)?;
         fill_disk(&disk_of(self.release, &self.release.pod(&replica)?.node), 0.86)?;
+        self.watcher.tolerate(BACKLOG_ALERTS);
         self.watcher.await_firing(STORAGE_ALERTS, measured)?;
 
         let claim = format!("store-{replica}");
         self.read(RUNBOOKS, "RocketMQDiskAlmostFull", &[("PVC", &claim), ("POD", &replica)], "Used By:")?;
-        self.read(RUNBOOKS, "RocketMQUnconsumedNearDeletion", &[], "RMQ806")?;
-        self.read(RUNBOOKS, "RocketMQUnconsumedNearDeletion 2", &[], &format!("success, {replica}"))?;
-        self.read(RUNBOOKS, "RocketMQUnconsumedNearDeletion", &[], "retention: 168 h")?;
         self.read(RUNBOOKS, "RocketMQConsumersBehind", &[("GROUP", "hanging")], "Diff Total")?;
 
         self.values.push_str(" --set broker.persistence.size=200Gi");
@@ -203,6 +202,7 @@ impl OnCall<'_> {
 
         log_progress("the master is down, and then everything else");
         self.release.pod(&master)?.keep_down()?;
+        self.watcher.tolerate(&[("RocketMQCleanerStalled", "warning")]);
         self.watcher.await_firing(NO_MASTER_ALERTS, measured)?;
         self.read(RUNBOOKS, "RocketMQNoMaster", &[("POD", &master)], "RMQ801")?;
         for pod in controllers.iter().chain(&proxies) {

@@ -38,6 +38,11 @@ impl Disks {
         Ok(Self(disks))
     }
 
+    /// Leaves the brokers so little room that they delete each log file as soon as nothing holds it.
+    pub fn crowd(&self) -> Result<()> {
+        self.0.values().try_for_each(|disk| disk.occupy(76))
+    }
+
     /// Waits until a node that was powered off has stopped, and resets its stores to what its disk has.
     pub fn discard_unflushed_writes(&self, testbed: &Testbed, node: &str) -> Result<()> {
         let pods = testbed.kubelet.pods_on(node);

@@ -42,8 +42,15 @@ const RECOVERY_TIMEOUT: Duration = Duration::from_mins(3);
 /// A broker can list a consumer twice until its old connection expires. Retries then take another 40 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_mins(3);
 
-/// After each new volume, the next of these topics gets a few messages. Their consumers start after the last fault.
+/// After each new volume, the next of these topics gets a few messages. Their consumers run only for those.
 const IDLE_TOPICS: [&str; 2] = ["idle-a", "idle-b"];
+
+/// Before an upgrade, this topic's group loses messages to RocketMQ's own cleaner. It must hold nothing afterwards.
+const ABANDONED_TOPIC: &str = "abandoned";
+
+/// The cleaner looks at the disk every second, and at the consumer groups every ten.
+const CLEANING_TIME: Duration = Duration::from_secs(20);
+
 const WAKING_COUNT: u32 = 10;
 
 fn run(harness: &mut Harness, profile: &Profile, measured: &mut Measurements) -> Result<()> {
@@ -68,13 +75,18 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
     let initial = released.as_ref().unwrap_or(&release);
     install(initial, profile, measured)?;
 
-    let mut idle = IdleTopics::create(initial, &java_client(initial, profile), &IDLE_TOPICS)?;
-    if profile.can_age() {
-        idle.expire()?;
-    }
+    let mut idle = age(initial, profile)?;
     let mut applications = start_applications(initial, profile, measured)?;
     if let Some(released) = profile.released {
+        idle.send(IDLE_TOPICS[0], WAKING_COUNT)?;
         upgrade(&release, released, profile, &mut applications)?;
+    }
+    if profile.can_age() {
+        disks.crowd()?;
+    }
+    if profile.released.is_some() {
+        std::thread::sleep(CLEANING_TIME);
+        idle.ensure_delivered().context("the backlog from before the upgrade")?;
     }
     let mut injector =
         Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.is_secured };
@@ -94,6 +106,23 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
     drop(idle);
     harness.delete_release(&release)?;
     harness.testbed.restore_nodes()
+}
+
+fn age<'a>(release: &'a Release, profile: &Profile) -> Result<IdleTopics<'a>> {
+    let abandons = profile.released.is_some_and(|released| released.can_age);
+    let topics: Vec<_> = IDLE_TOPICS.into_iter().chain(abandons.then_some(ABANDONED_TOPIC)).collect();
+    let mut idle = IdleTopics::create(release, &java_client(release, profile), &topics)?;
+    if abandons {
+        idle.send(ABANDONED_TOPIC, WAKING_COUNT)?;
+    }
+    if profile.can_age() {
+        idle.expire()?;
+    }
+    if abandons {
+        idle.send(ABANDONED_TOPIC, WAKING_COUNT)?;
+        idle.abandon(ABANDONED_TOPIC);
+    }
+    Ok(idle)
 }
 
 /// A gap in a replica's consume queue loses messages only if that replica is elected later.
@@ -220,6 +249,7 @@ fn inject_all(
     let mut overlaps = 0;
     let mut checks = Vec::new();
     let mut woken = 0;
+    let mut deleted = vec![aging::deleted_bytes(injector.release)?];
     while let Some(episode) = episodes.pop_front() {
         let outcome = injector.run(&episode)?;
         // An episode has at most two faults, and its first one is never postponed.
@@ -230,7 +260,9 @@ fn inject_all(
             idle.send(IDLE_TOPICS[woken % IDLE_TOPICS.len()], WAKING_COUNT)?;
             woken += 1;
             await_recovery(injector.release, profile, applications)?;
+            idle.ensure_delivered()?;
         }
+        deleted.push(aging::deleted_bytes(injector.release)?);
         for fault in injected {
             *counts.entry(fault.card).or_default() += 1;
         }
@@ -249,6 +281,10 @@ fn inject_all(
     let list: Vec<String> = counts.iter().map(|(card, count)| format!("{count} x {card}")).collect();
     let (total, minutes) = (counts.values().sum::<usize>(), begin.elapsed().as_secs() / 60);
     log_note(measured, format!("{total} faults in {minutes} min, {overlaps} overlaps: {}", list.join(", ")));
+    let deleting = deleted.windows(2).filter(|pair| pair[0] < pair[1]).count();
+    let note = format!("log files were deleted in {deleting} of {} episodes", deleted.len() - 1);
+    log_note(measured, note.clone());
+    checks.push(Assertion::Coverage.check(!profile.can_age() || 2 * deleting >= deleted.len() - 1, || note));
     let is_covered = profile.has_every_fault(&counts) && (overlaps > 0 || profile.deck.is_empty());
     checks.push(Assertion::Coverage.check(is_covered, || "a fault or an overlap is missing".to_owned()));
     combine_checks(checks)

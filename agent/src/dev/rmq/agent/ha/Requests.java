@@ -7,7 +7,7 @@ import dev.rmq.agent.remoting.RequestCode;
 import java.util.Collections;
 
 /** The requests that the state machines send. */
-final class Requests {
+public final class Requests {
     /**
      * Namespaces in the name servers' key-value store. Released coordinators use the first two, and
      * run beside this one during an upgrade.
@@ -18,6 +18,11 @@ final class Requests {
     static final String SWITCHOVER = "switchover ";
 
     private Requests() {}
+
+    /** Returns true for the agent's namespaces, whose entries need not survive a restart. */
+    public static boolean isAgentNamespace(String name) {
+        return name.startsWith(SUSPICIONS) || name.equals(LIVENESS) || name.startsWith(SWITCHOVER);
+    }
 
     static Request probe() {
         return new Request(RequestCode.TCP_PROBE);

@@ -23,6 +23,7 @@ public final class RequestCode {
     public static final int GET_ALL_SUBSCRIPTIONGROUP_CONFIG = 201;
     public static final int WIPE_WRITE_PERM_OF_BROKER = 205;
     public static final int GET_ALL_TOPIC_LIST_FROM_NAMESERVER = 206;
+    public static final int DELETE_SUBSCRIPTIONGROUP = 207;
     public static final int GET_CONSUME_STATS = 208;
     public static final int GET_KVLIST_BY_NAMESPACE = 219;
     public static final int QUERY_CONSUME_QUEUE = 321;
@@ -40,6 +41,9 @@ public final class RequestCode {
     public static final int AUTH_UPDATE_ACL = 3007;
     public static final int AUTH_DELETE_ACL = 3008;
     public static final int AUTH_LIST_ACL = 3010;
+
+    /** Not a RocketMQ request: {@code dev.rmq.retention} responds to it. */
+    public static final int RETENTION = 29_001;
 
     /** Not a RocketMQ request: opens a new TCP connection and closes it. */
     public static final int TCP_PROBE = -1;

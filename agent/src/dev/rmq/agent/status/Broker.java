@@ -17,7 +17,7 @@ final class Broker {
                 + " diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio cleanFileForciblyEnable"
                 + " deleteFileBatchMax mappedFileSizeCommitLog flushDiskType"
                 + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills rmqReplicationGuard"
-                + " rmqReplicationGuardComplete";
+                + " rmqReplicationGuardComplete rmqReservedHours rmqRetention";
 
     private static final String STATS_KEYS =
             "brokerVersionDesc bootTimestamp commitLogDiskRatio commitLogMinOffset"

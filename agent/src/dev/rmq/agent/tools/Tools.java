@@ -53,6 +53,8 @@ public final class Tools {
                                     Paths.get("/etc/acl-sync/users"),
                                     Paths.get("/run/passwords"))
                             .run(Paths.get("/tmp/rmq-acl-sync"));
+                case "release":
+                    return Release.run(context, new Pod("").config(), arguments);
                 case "inspect":
                 case "rebuild":
                     Pod pod = new Pod("");

@@ -1,4 +1,4 @@
-//! A steady producer fills a broker's volume while a consumer group stalls, until the broker deletes messages.
+//! With `broker.deleteUnconsumed`, a steady producer fills a volume while a consumer group stalls and loses messages.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -9,12 +9,6 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use nix::mount::{MntFlags, umount2};
 
-use super::aging::data_files;
-use super::alerts::MONITORED_VALUES_ARGS;
-use super::alerts::disks::{broker_volume_dirs, disk_usage_ratio};
-use super::harness::{BROKER_GROUP, Harness, await_groups};
-use super::traffic::{ClientKind, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -23,11 +17,17 @@ use crate::release::Release;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::sandbox::mount_tmpfs;
+use crate::scenario::aging::data_files;
+use crate::scenario::alerts::MONITORED_VALUES_ARGS;
+use crate::scenario::alerts::disks::{broker_volume_dirs, disk_usage_ratio};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
-    name: "retention",
-    description: "a volume fills up: RMQ608 predicts the retention, a deletion removes a tenth, and alerts fire first",
+    name: "delete-unconsumed",
+    description: "with `deleteUnconsumed`, RMQ608 predicts the retention, a deletion removes a tenth, and alerts fire first",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Prometheus],
     run,
@@ -35,7 +35,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 /// One broker with a 1Gi volume. The volume is a tmpfs, whose pages count against the broker's memory limit.
 const VALUES: &str = "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.enabled=false,console.enabled=false,\
-    toolbox.enabled=false,broker.persistence.size=1Gi,broker.resources.limits.memory=2Gi";
+    toolbox.enabled=false,broker.persistence.size=1Gi,broker.resources.limits.memory=2Gi,broker.deleteUnconsumed=true";
 const TMPFS_OPTIONS: &str = "size=1g";
 
 /// This traffic fills the volume in 4.5 minutes. Between two of the broker's disk checks, it adds 3 % of the volume.

@@ -1,0 +1,84 @@
+package dev.rmq.retention;
+
+import dev.rmq.agent.json.Json;
+
+import io.netty.channel.ChannelHandlerContext;
+
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+
+/** A master's responses to its replicas, to other masters, and to the command {@code release}. */
+final class Requests implements NettyRequestProcessor {
+    private final Retention retention;
+
+    Requests(Retention retention) {
+        this.retention = retention;
+    }
+
+    @Override
+    public boolean rejectRequest() {
+        return false;
+    }
+
+    @Override
+    public RemotingCommand processRequest(ChannelHandlerContext context, RemotingCommand request) {
+        Map<String, String> fields = request.getExtFields();
+        Cleaner cleaner = retention.cleaner;
+        String name = retention.controller.getBrokerConfig().getBrokerName();
+        if (cleaner == null || !name.equals(fields.getOrDefault("brokerName", name))) {
+            return RemotingCommand.createResponseCommand(
+                    ResponseCode.SYSTEM_ERROR, "this broker is not the group's master yet");
+        }
+
+        Object body;
+        switch (fields.get("action")) {
+            case "report":
+                body = onReport(fields);
+                break;
+            case "release":
+                body = onRelease(cleaner.readers, fields);
+                break;
+            default:
+                body = cleaner.readers.holding;
+        }
+        RemotingCommand response =
+                RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+        response.setBody(Json.write(body).getBytes(StandardCharsets.UTF_8));
+        return response;
+    }
+
+    private Object onReport(Map<String, String> fields) {
+        Disk disk =
+                new Disk(
+                        Long.parseLong(fields.get("used")),
+                        Math.max(1, Long.parseLong(fields.get("size"))),
+                        Long.parseLong(fields.get("start")),
+                        Long.parseLong(fields.get("end")));
+        String hash = fields.get("releases");
+        retention.replicas.onReport(fields.get("replica"), disk, hash, Retention.now());
+
+        Map<String, Object> state = new HashMap<>();
+        state.put("start", retention.broker.logStart());
+        state.put("end", retention.broker.logEnd());
+        String releases = retention.releases.save();
+        if (!hash.equals(String.valueOf(releases.hashCode()))) {
+            state.put("releases", Json.parse(releases));
+        }
+        return state;
+    }
+
+    private Object onRelease(Readers readers, Map<String, String> fields) {
+        Map<String, Object> result = new HashMap<>();
+        if (fields.containsKey("group")) {
+            result.put("isKnown", readers.release(fields.get("group"), fields.get("topic")));
+        }
+        String hash = String.valueOf(retention.releases.save().hashCode());
+        result.put("isCopied", retention.replicas.haveReleases(hash, Retention.now()));
+        return result;
+    }
+}

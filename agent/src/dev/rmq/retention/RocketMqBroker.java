@@ -1,0 +1,135 @@
+package dev.rmq.retention;
+
+import io.netty.channel.Channel;
+
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.broker.filter.ConsumerFilterManager;
+import org.apache.rocketmq.broker.filter.ExpressionMessageFilter;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.remoting.common.RemotingHelper;
+import org.apache.rocketmq.store.GetMessageResult;
+import org.apache.rocketmq.store.GetMessageStatus;
+import org.apache.rocketmq.store.MessageFilter;
+import org.apache.rocketmq.store.MessageStore;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Links only to methods that have the same signature in RocketMQ 4.9 and 5. */
+final class RocketMqBroker implements Broker {
+    private final BrokerController broker;
+    private final MessageStore store;
+
+    RocketMqBroker(BrokerController broker) {
+        this.broker = broker;
+        store = broker.getMessageStore();
+    }
+
+    @Override
+    public Map<String, Integer> topics() {
+        Map<String, Integer> topics = new HashMap<>();
+        for (TopicConfig topic : broker.getTopicConfigManager().getTopicConfigTable().values()) {
+            topics.put(
+                    topic.getTopicName(),
+                    Math.max(topic.getReadQueueNums(), topic.getWriteQueueNums()));
+        }
+        return topics;
+    }
+
+    @Override
+    public Map<String, Map<Integer, Long>> offsets() {
+        Map<String, Map<Integer, Long>> copy = new HashMap<>();
+        broker.getConsumerOffsetManager()
+                .getOffsetTable()
+                .forEach((key, queues) -> copy.put(key, new HashMap<>(queues)));
+        return copy;
+    }
+
+    @Override
+    public void startAtBeginning(String group, String topic, int queue) {
+        Reflection.call(broker.getSubscriptionGroupManager(), "findSubscriptionGroupConfig", group);
+        if (broker.getConsumerOffsetManager().queryOffset(group, topic, queue) < 0) {
+            broker.getConsumerOffsetManager().commitOffset("rmq-agent", group, topic, queue, 0);
+        }
+    }
+
+    @Override
+    public boolean hasGroup(String group) {
+        return broker.getSubscriptionGroupManager().getSubscriptionGroupTable().containsKey(group);
+    }
+
+    @Override
+    public Set<String> subscriptions(String group) {
+        ConsumerGroupInfo info = broker.getConsumerManager().getConsumerGroupInfo(group);
+        return info == null ? Collections.emptySet() : info.getSubscribeTopics();
+    }
+
+    @Override
+    public Set<String> broadcastAddresses(String group) {
+        Set<String> addresses = new HashSet<>();
+        ConsumerGroupInfo info = broker.getConsumerManager().getConsumerGroupInfo(group);
+        Object model = info == null ? null : Reflection.call(info, "getMessageModel");
+        if (String.valueOf(model).equals("BROADCASTING")) {
+            for (Channel channel : info.getAllChannel()) {
+                addresses.add(RemotingHelper.parseChannelRemoteAddr(channel));
+            }
+        }
+        return addresses;
+    }
+
+    @Override
+    public long skipFiltered(String group, String topic, int queue, long offset) {
+        Object subscription =
+                Reflection.call(broker.getConsumerManager(), "findSubscriptionData", group, topic);
+        if (subscription == null || "*".equals(Reflection.call(subscription, "getSubString"))) {
+            return offset;
+        }
+        ConsumerFilterManager filters = broker.getConsumerFilterManager();
+        Object filter =
+                Reflection.create(
+                        ExpressionMessageFilter.class,
+                        subscription,
+                        filters.get(topic, group),
+                        filters);
+        GetMessageResult result =
+                store.getMessage(group, topic, queue, offset, 1, (MessageFilter) filter);
+        if (result == null) {
+            return offset;
+        }
+        result.release();
+        if (result.getStatus() == GetMessageStatus.FOUND) {
+            return result.getNextBeginOffset() - 1;
+        }
+        boolean hasSkipped = result.getStatus() == GetMessageStatus.NO_MATCHED_MESSAGE;
+        return hasSkipped ? result.getNextBeginOffset() : offset;
+    }
+
+    @Override
+    public long minOffset(String topic, int queue) {
+        return store.getMinOffsetInQueue(topic, queue);
+    }
+
+    @Override
+    public long maxOffset(String topic, int queue) {
+        return store.getMaxOffsetInQueue(topic, queue);
+    }
+
+    @Override
+    public long position(String topic, int queue, long offset) {
+        return store.getCommitLogOffsetInQueue(topic, queue, offset);
+    }
+
+    @Override
+    public long logStart() {
+        return Math.max(0, store.getMinPhyOffset());
+    }
+
+    @Override
+    public long logEnd() {
+        return store.getMaxPhyOffset();
+    }
+}

@@ -1,0 +1,4 @@
+broker:
+  deleteUnconsumed: true
+  config:
+    cleanFileForciblyEnable: true

@@ -1,0 +1,2 @@
+traffic: {perSecond: 1000, size: 1Ki}  # RMQ608
+broker: {deleteUnconsumed: true}
