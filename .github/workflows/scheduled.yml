@@ -66,7 +66,7 @@ jobs:
       fail-fast: false
       matrix:
         task:
-        - e2e agent-cost flush-cost
+        - e2e agent-cost flush-cost retention-cost
         - e2e forwarding-idle acl-throughput
     runs-on: ubuntu-24.04
     timeout-minutes: 240
