@@ -52,15 +52,15 @@
           containers: [{name: namesrv, volumeMounts: [{mountPath: /tmp, $patch: delete}]}]
           volumes: [{name: tmp, $patch: delete}, {name: own, emptyDir: {}}]
 - name: a list is replaced by a directive
-  kind: StatefulSet
-  object: mq-namesrv
+  kind: Deployment
+  object: mq-console
   part: strategic
-  patch: {spec: {template: {spec: {containers: [{name: namesrv, volumeMounts: [{$patch: replace}, {name: tmp, mountPath: /own}]}]}}}}
+  patch: {spec: {template: {spec: {containers: [{name: console, volumeMounts: [{$patch: replace}, {name: tmp, mountPath: /own}]}]}}}}
 - name: arguments are replaced
-  kind: StatefulSet
-  object: mq-namesrv
+  kind: Deployment
+  object: mq-console
   part: strategic
-  patch: {spec: {template: {spec: {containers: [{name: namesrv, args: [a]}]}}}}
+  patch: {spec: {template: {spec: {containers: [{name: console, args: [a]}]}}}}
 - name: tolerations are replaced
   kind: StatefulSet
   object: mq-broker
