@@ -8,7 +8,7 @@ import org.apache.rocketmq.store.DispatchRequest;
 import java.util.List;
 
 /**
- * Starts a queue anew on a DLedger follower that has missed messages which the leader has deleted.
+ * Recreates a queue on a DLedger follower that has missed messages which the leader has deleted.
  *
  * <p>DLedger replaces such a follower's log, but RocketMQ appends to its old queues. Every later
  * message then has a lower offset than on the leader, and consumers skip messages after a failover.
