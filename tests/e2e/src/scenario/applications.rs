@@ -174,6 +174,20 @@ impl<'a> Applications<'a> {
 
     /// Stops the producers, waits for the consumers, and fails unless every topic passes its check.
     pub fn verify(mut self, timeout: Duration, measured: &mut Measurements) -> Result<BTreeMap<String, TopicStats>> {
+        self.check_delivery(timeout, measured)
+    }
+
+    /// Like [`Self::verify`], but returns the history.
+    pub fn into_verified_history(mut self, timeout: Duration, measured: &mut Measurements) -> Result<History> {
+        self.check_delivery(timeout, measured)?;
+        Ok(self.history)
+    }
+
+    fn check_delivery(
+        &mut self,
+        timeout: Duration,
+        measured: &mut Measurements,
+    ) -> Result<BTreeMap<String, TopicStats>> {
         // After long outages, a producer may not have sent enough for the check.
         self.history.await_count(MIN_MESSAGES, timeout)?;
         self.drivers.iter().try_for_each(|java| java.driver().stop_mixed_producers())?;

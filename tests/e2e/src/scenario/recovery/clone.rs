@@ -53,14 +53,9 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     let mut original = recovery.start_applications(&recovery.release, WORKLOAD)?;
     sleep(Duration::from_millis(REPEATED_MS + 10_000));
     let snapshot_ms = take_snapshot(&recovery, &disks)?;
-
-    // The second cluster needs the clients' share of two cores.
-    let mut history = std::mem::take(&mut original.history);
-    original.while_frozen(|| check_clone(harness, &recovery, &mut history, snapshot_ms, measured))?;
-    original.history = history;
     original.await_acknowledgements(TIMEOUT)?;
-    original.verify(TIMEOUT, measured)?;
-    harness.delete_release(&recovery.release)
+    let mut history = original.into_verified_history(TIMEOUT, measured)?;
+    check_clone(harness, &recovery, &mut history, snapshot_ms, measured)
 }
 
 fn check_clone(
@@ -71,8 +66,12 @@ fn check_clone(
     measured: &mut Measurements,
 ) -> Result<()> {
     let release = restore(harness, recovery, measured)?;
-    let mut applications = recovery.start_applications(&release, WORKLOAD)?;
     ensure_isolated(&release, &recovery.release)?;
+    faults::await_healthy(&recovery.release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+
+    // From here on, the clone replaces a lost cluster.
+    harness.delete_release(&recovery.release)?;
+    let mut applications = recovery.start_applications(&release, WORKLOAD)?;
     faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     applications.await_acknowledgements(TIMEOUT)?;
