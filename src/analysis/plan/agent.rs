@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::Severity;
 use super::collector::EffectCollector;
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::{Change, positional_arguments};
 use super::json::Lookup;
 use super::side::label;
 use super::verdict::{Verdict, harmful, unknown};
+use super::{Effect, Severity};
 use crate::analysis::discovery::{Image, agent};
 use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
@@ -84,7 +84,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
             let containers = [old?, new?];
             let is_script_migration = || replaces_script(containers, name, rest, change) && is_agent_toggled();
             assess_loaded_agent(containers, rest, change)
-                .or_else(|| assess_main_class(containers, rest))
+                .or_else(|| assess_main_class(pair, containers, rest))
                 .or_else(|| assess_option(pair, rest, change))
                 .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
@@ -226,14 +226,14 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
     }
 }
 
-/// Assesses a container that starts or stops loading the agent into a controller, or only its classes into a broker.
+/// Assesses a container that starts or stops loading the agent into a controller, or only its classes elsewhere.
 /// `containers` is `[old, new]`.
 fn assess_loaded_agent(containers: [&Value; 2], path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     let loads = |suffix| {
         containers.map(|it| command_line(it).any(|word| agent::jvm_option(word).is_some() && word.ends_with(suffix)))
     };
-    let is_broker = loads("=classes").contains(&true);
-    let [was_loaded, is_loaded] = loads(if is_broker { "=classes" } else { "=controller" });
+    let is_classes_only = loads("=classes").contains(&true);
+    let [was_loaded, is_loaded] = loads(if is_classes_only { "=classes" } else { "=controller" });
     let has_option = |container| command_line(container).any(|word| agent::jvm_option(word).is_some());
     match path {
         _ if was_loaded == is_loaded || containers.into_iter().all(has_option) => None,
@@ -241,7 +241,7 @@ fn assess_loaded_agent(containers: [&Value; 2], path: &[&str], change: &Change<'
             (is_loaded == change.is_addition()).then_some(Verdict::Covered)
         }
         // The config keys and the Deployment that need the classes are assessed separately.
-        ["args", option] if agent::jvm_option(option).is_some() && is_broker => Some(Verdict::Covered),
+        ["args", option] if agent::jvm_option(option).is_some() && is_classes_only => Some(Verdict::Covered),
         ["args", option] if agent::jvm_option(option).is_some() => Some(if is_loaded {
             Verdict::Harmless("controllers flush each Raft entry before they acknowledge it")
         } else {
@@ -253,13 +253,18 @@ fn assess_loaded_agent(containers: [&Value; 2], path: &[&str], change: &Change<'
 }
 
 /// Assesses a name server that the agent begins or ceases to start. That shifts every positional argument.
-fn assess_main_class(containers: [&Value; 2], path: &[&str]) -> Option<Verdict> {
+fn assess_main_class(pair: &ObjectPair<'_>, containers: [&Value; 2], path: &[&str]) -> Option<Verdict> {
     let ["args", key] = path else { return None };
     key.parse::<usize>().ok()?;
     let [old, new] = containers.map(|it| positional_arguments(it.items("args")).collect::<Vec<_>>());
     let loads_agent = command_line(containers[1]).any(|word| agent::jvm_option(word).is_some());
     if loads_agent && new.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&old) {
-        return Some(Verdict::Harmless("name servers reject the KV config that they cannot keep"));
+        if !pair.new.value.items("spec.volumeClaimTemplates").is_empty() {
+            return Some(Verdict::Harmless("name servers with a volume keep their KV config"));
+        }
+        let message = msg!("From now on, name servers reject writes to their KV config, which a restart would erase");
+        let help = msg!("If you use it, as RocketMQ MQTT does, set `namesrv.persistence.enabled: true`");
+        return Some(Effect::new(Severity::Behind, message).help(help).into());
     }
     (old.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&new)).then_some(Verdict::Covered)
 }

@@ -134,13 +134,19 @@ impl Release {
 
     /// Creates the directories of local `PersistentVolumes`. `rmq render` tells users to do this by hand.
     pub fn create_volume_directories(&self) -> Result<()> {
+        self.volume_directories()?.into_iter().try_for_each(|(_, directory)| Ok(std::fs::create_dir_all(directory)?))
+    }
+
+    /// Returns the name and the directory of each local `PersistentVolume`.
+    pub fn volume_directories(&self) -> Result<Vec<(&str, std::path::PathBuf)>> {
+        let mut directories = Vec::new();
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
-            let affinity = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
-            let node = affinity["values"][0].as_str().context("a volume that is not local")?;
-            let path = volume["spec"]["local"]["path"].as_str().context("a volume that is not local")?;
-            std::fs::create_dir_all(node_disk_path(&self.testbed.scratch, node, path))?;
+            let text = |pointer| volume.pointer(pointer).and_then(Value::as_str).context("a volume that is not local");
+            let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
+            let directory = node_disk_path(&self.testbed.scratch, node, text("/spec/local/path")?);
+            directories.push((text("/metadata/name")?, directory));
         }
-        Ok(())
+        Ok(directories)
     }
 
     /// Returns the RocketMQ version of the brokers. Third-party charts without the version label run 4.9.7.

@@ -27,7 +27,7 @@ pub fn arguments() -> [String; 4] {
 }
 
 /// More than the default retention.
-const FILE_AGE: Duration = Duration::from_hours(80);
+pub const FILE_AGE: Duration = Duration::from_hours(80);
 
 const FILLER: &str = "filler";
 

@@ -1,20 +1,18 @@
 //! Compares the highest throughput of the default flush with that of `ASYNC_FLUSH`, on the machine's own disk.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
-use base64::prelude::{BASE64_STANDARD, Engine as _};
-use serde_json::{Value, json};
+use anyhow::Result;
 
 use super::agent_cost::{SETTINGS, WARM_UP};
 use super::aging::store_of;
 use super::gaps::{log_note, median};
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, preload};
 use crate::kubelet::volumes::node_disk_path;
 use crate::process::capture_stdout;
 use crate::release::Release;
@@ -60,36 +58,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 fn install(harness: &Harness, namespace: &str, flush: &str, measured: &mut Measurements) -> Result<Release> {
     let testbed = &harness.testbed;
-    let library = testbed.scratch.path("slow-flush.so");
-    let source = testbed.tools.project.join("tests/e2e/slow-flush.c");
-    capture_stdout(Command::new("cc").args(["-shared", "-fPIC", "-Wall", "-Werror", "-o"]).arg(&library).arg(source))?;
-
     // One name server and one controller per cluster leave the cores to the brokers.
     let settings = format!("{SETTINGS},namesrv.replicas=1,controller.replicas=1{flush}");
     let release = Release::install_modified(testbed, namespace, &["--set", &settings], |objects| {
-        preload(objects, namespace, &library)
+        preload::add(testbed, objects, "slow-flush.c", BROKER_GROUP)
     })?;
     await_cluster_ready(&release, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     Ok(release)
-}
-
-/// Makes the brokers load a shared library.
-fn preload(objects: &mut Vec<Value>, namespace: &str, library: &Path) -> Result<()> {
-    let is_brokers =
-        |object: &&mut Value| object["kind"] == "StatefulSet" && object["metadata"]["name"] == BROKER_GROUP;
-    let pod = &mut objects.iter_mut().find(is_brokers).context("no brokers")?["spec"]["template"]["spec"];
-    for (pointer, entry) in [
-        ("/volumes", json!({"name": "preload", "configMap": {"name": "preload"}})),
-        ("/containers/0/volumeMounts", json!({"name": "preload", "mountPath": "/preload"})),
-        ("/containers/0/env", json!({"name": "LD_PRELOAD", "value": "/preload/library.so"})),
-    ] {
-        pod.pointer_mut(pointer).and_then(Value::as_array_mut).context(pointer)?.push(entry);
-    }
-    let (metadata, content) = (json!({"name": "preload", "namespace": namespace}), fs::read(library)?);
-    let files = json!({"library.so": BASE64_STANDARD.encode(content)});
-    objects.insert(0, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "binaryData": files}));
-    Ok(())
 }
 
 pub(super) fn warm_up(release: &Release) -> Result<Traffic<'_>> {

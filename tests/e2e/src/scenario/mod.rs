@@ -76,6 +76,7 @@ mod partitioned;
 mod placement;
 mod plan;
 mod power_cut;
+mod preload;
 mod processes;
 mod production;
 mod production_limits;
@@ -289,6 +290,7 @@ pub const ALL: &[&Scenario] = &[
     &retention::STANDALONE,
     &retention::REPLICATED,
     &retention::DLEDGER,
+    &retention::restored::SCENARIO,
     &retention::stock::SCENARIO,
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,

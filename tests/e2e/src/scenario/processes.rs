@@ -57,6 +57,11 @@ impl BrokerCpu {
 
 /// Watches the running brokers' threads for some time.
 pub(super) fn measure_broker_cpu(release: &Release, duration: Duration) -> Result<BrokerCpu> {
+    measure_threads(release, "", duration)
+}
+
+/// Like [`measure_broker_cpu`], but counts only the threads whose name has this prefix.
+pub(super) fn measure_threads(release: &Release, prefix: &str, duration: Duration) -> Result<BrokerCpu> {
     let begin = Instant::now();
     let before = thread_times(release)?;
     sleep(duration);
@@ -67,11 +72,14 @@ pub(super) fn measure_broker_cpu(release: &Release, duration: Duration) -> Resul
     for (pod, threads) in after {
         let mut total = 0.0;
         for (thread, time) in threads {
+            let name = fs::read_to_string(format!("/proc/{thread}/comm")).unwrap_or_default();
+            if !name.starts_with(prefix) {
+                continue;
+            }
             let earlier = before.get(&pod).and_then(|threads| threads.get(&thread)).copied().unwrap_or_default();
             let cores = time.saturating_sub(earlier).div_duration_f64(elapsed);
             total += cores;
             if cores > cpu.thread {
-                let name = fs::read_to_string(format!("/proc/{thread}/comm")).unwrap_or_default();
                 cpu.thread = cores;
                 cpu.thread_name = format!("{} in {pod}", name.trim());
             }
@@ -79,20 +87,6 @@ pub(super) fn measure_broker_cpu(release: &Release, duration: Duration) -> Resul
         cpu.process = cpu.process.max(total);
     }
     Ok(cpu)
-}
-
-/// Returns the cores that the threads with this name prefix use, in the broker where they use most.
-pub(super) fn measure_threads(release: &Release, prefix: &str, duration: Duration) -> Result<f64> {
-    let before = thread_times(release)?;
-    sleep(duration);
-    let is_named =
-        |thread: Pid| fs::read_to_string(format!("/proc/{thread}/comm")).is_ok_and(|it| it.starts_with(prefix));
-    let used = thread_times(release)?.into_iter().map(|(pod, threads)| {
-        let earlier = |thread: Pid| before.get(&pod).and_then(|threads| threads.get(&thread)).copied();
-        let named = threads.into_iter().filter(|(thread, _)| is_named(*thread));
-        named.map(|(thread, time)| time.saturating_sub(earlier(thread).unwrap_or_default())).sum::<Duration>()
-    });
-    Ok(used.max().unwrap_or_default().div_duration_f64(duration))
 }
 
 /// Returns the CPU time of each thread, by Pod.

@@ -23,26 +23,19 @@ import java.util.function.LongConsumer;
  * waits until the log up to its end is replicated and readable, and only then looks for holds.
  */
 final class Cleaner {
-    private static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
-    private static final String HALF_READER = "CID_RMQ_SYS_TRANS";
     private static final String DELAY_TOPIC = "SCHEDULE_TOPIC_XXXX";
 
     /** After this time, a round leaves the remaining files to one with newer offsets. */
     private static final long MAX_ROUND_MS = 2000;
 
-    /** How many half messages are read for the age of the oldest open transaction. */
-    private static final int HALF_SAMPLE = 200;
-
     final Readers readers;
+    final Transactions transactions;
     final long epoch;
 
     /** The holds of the last round, oldest first. */
     volatile List<Hold> holds = new ArrayList<>();
 
     volatile Map<String, Long> deadLetterCounts;
-
-    /** When the oldest transaction that has been checked in vain began, or 0. */
-    volatile long transactionSince;
 
     private final BrokerController controller;
     private final Broker broker;
@@ -66,6 +59,7 @@ final class Cleaner {
         this.releases = releases;
         epoch = log.epoch();
         readers = new Readers(broker, releases, Retention::now);
+        transactions = new Transactions(broker, controller);
         backlogs = new Backlogs(broker, Retention::now);
         deadLetters = new DeadLetters(broker);
         deadLetterCounts = deadLetters.counts();
@@ -84,7 +78,7 @@ final class Cleaner {
         boolean canCopy = budget.allows(Retention.now());
         Map<String, Integer> topics = broker.topics();
         Map<String, Map<Integer, Long>> offsets = readers.scan(topics);
-        long half = controller.getConsumerOffsetManager().queryOffset(HALF_READER, HALF_TOPIC, 0);
+        long half = transactions.progress();
         Json delayed = delayProgress();
         if (timers != null) {
             timers.snapshot();
@@ -97,7 +91,7 @@ final class Cleaner {
         synchronized (releases) {
             releases.hasBroadcast = hasBroadcast || awaitsBroadcasts;
         }
-        found.add(new Hold(broker.firstPosition(HALF_TOPIC, 0, half), Hold.TRANSACTIONAL));
+        found.add(new Hold(broker.firstPosition(Transactions.TOPIC, 0, half), Hold.TRANSACTIONAL));
         found.add(oldestDelayed(delayed));
         deadLetters.scan(readers, offsets, topics.keySet());
         if (!canCopy) {
@@ -118,7 +112,7 @@ final class Cleaner {
             hold.storedAt = message == null ? 0 : message.getStoreTimestamp();
         }
         holds = found;
-        transactionSince = oldestTransaction(half);
+        transactions.update();
 
         long deadline = Retention.now() + MAX_ROUND_MS;
         for (Log.Segment file : wanted) {
@@ -176,21 +170,5 @@ final class Cleaner {
             oldest = Math.min(oldest, broker.firstPosition(DELAY_TOPIC, level - 1, offset));
         }
         return new Hold(oldest, Hold.DELAYED);
-    }
-
-    /** Each check writes an open transaction again, in order, so the oldest is among the first. */
-    private long oldestTransaction(long half) {
-        long since = 0;
-        long offset = broker.firstStored(HALF_TOPIC, 0, half);
-        long end = Math.min(offset + HALF_SAMPLE, broker.maxOffset(HALF_TOPIC, 0));
-        for (; offset < end; offset++) {
-            MessageExt message =
-                    Log.read(controller.getMessageStore(), broker.position(HALF_TOPIC, 0, offset));
-            if (message.getProperty("TRANSACTION_CHECK_TIMES") != null
-                    && (since == 0 || message.getBornTimestamp() < since)) {
-                since = message.getBornTimestamp();
-            }
-        }
-        return since;
     }
 }

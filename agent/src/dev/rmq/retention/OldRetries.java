@@ -8,7 +8,9 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Moves the retries of POP consumers from {@code %RETRY%group_topic}, a name that several groups
@@ -53,16 +55,20 @@ public final class OldRetries {
         }
         Map<String, ?> queues =
                 Reflection.call(controller.getMessageStore(), "getConsumeQueueTable");
+        Set<String> orphans = new HashSet<>();
         for (String topic : queues.keySet()) {
             if (topic.startsWith(Readers.RETRY)
                     && !exists(topic)
                     && broker.firstPosition(topic, 0, 0) != Hold.NOTHING) {
-                adopt(topic);
+                orphans.add(topic);
             }
         }
         for (Map.Entry<String, ? extends Map<Integer, Long>> entry :
                 controller.getConsumerOffsetManager().getOffsetTable().entrySet()) {
             String key = entry.getKey();
+            if (!orphans.isEmpty()) {
+                adopt(orphans, Readers.group(key), Readers.topic(key));
+            }
             if (key.startsWith(Readers.RETRY + Readers.group(key) + "_")
                     && broker.hasGroup(Readers.group(key))) {
                 for (Map.Entry<Integer, Long> queue : entry.getValue().entrySet()) {
@@ -74,14 +80,11 @@ public final class OldRetries {
     }
 
     /** A master can fail after a group's first retry is replicated, but before its topic is. */
-    private void adopt(String retries) {
-        for (String key : controller.getConsumerOffsetManager().getOffsetTable().keySet()) {
-            String prefix = Readers.RETRY + Readers.group(key);
-            String topic = Readers.topic(key);
-            boolean isOwner =
-                    retries.equals(prefix + "_" + topic) || retries.equals(prefix + "+" + topic);
-            if (isOwner && exists(topic) && broker.hasGroup(Readers.group(key))) {
-                create(Readers.group(key), retries);
+    private void adopt(Set<String> orphans, String group, String topic) {
+        for (String separator : Readers.RETRY_SEPARATORS) {
+            String retries = Readers.RETRY + group + separator + topic;
+            if (orphans.contains(retries) && exists(topic) && broker.hasGroup(group)) {
+                create(group, retries);
             }
         }
     }

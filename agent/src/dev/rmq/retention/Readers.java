@@ -17,6 +17,9 @@ final class Readers {
     static final String RETRY = "%RETRY%";
     static final String DEAD_LETTERS = "%DLQ%";
 
+    /** Between the group and the topic, in the old and the new name of a POP retry topic. */
+    static final String[] RETRY_SEPARATORS = {"_", "+"};
+
     /** How long a topic must be missing from a group's heartbeats, which arrive every 30 s. */
     static final long UNSUBSCRIBED_MS = 120_000;
 
@@ -181,8 +184,7 @@ final class Readers {
     private boolean isUnsubscribed(String key, long now, Map<String, Map<Integer, Long>> offsets) {
         String group = group(key);
         Set<String> subscribed = broker.subscriptions(group);
-        // A consumer that assigns its own queues subscribes to nothing.
-        boolean isListed = subscribed.size() > (subscribed.contains(RETRY + group) ? 1 : 0);
+        boolean isListed = isListed(group, subscribed);
         if (isListed ? subscribed.contains(topic(key)) : !groupRequestAt.containsKey(group)) {
             usedAt.put(key, now);
         }
@@ -190,9 +192,14 @@ final class Readers {
         return isListed ? unused > UNSUBSCRIBED_MS : unused > UNUSED_MS && !isStuck(key, offsets);
     }
 
+    /** A group behind a proxy, or one that assigns its own queues, lists no topic. */
+    private static boolean isListed(String group, Set<String> subscribed) {
+        return subscribed.size() > (subscribed.contains(RETRY + group) ? 1 : 0);
+    }
+
     /** A gRPC consumer with a full cache asks for nothing, and its messages become retries. */
     private boolean isStuck(String key, Map<String, Map<Integer, Long>> offsets) {
-        for (String separator : new String[] {"_", "+"}) {
+        for (String separator : RETRY_SEPARATORS) {
             String retries = RETRY + group(key) + separator + topic(key);
             Map<Integer, Long> queues = offsets.get(retries + "@" + group(key));
             if (queues != null
@@ -220,6 +227,21 @@ final class Readers {
             sum += offset;
         }
         return sum;
+    }
+
+    /** Returns true if a consumer of the group is connected, and reads the topic. */
+    boolean isReading(String group, String topic) {
+        String key = origin(group, topic) + "@" + group;
+        Set<String> subscribed = broker.subscriptions(group);
+        if (isListed(group, subscribed)) {
+            return subscribed.contains(topic(key));
+        }
+        synchronized (releases) {
+            return requests.containsKey(key)
+                    || groupRequestAt.containsKey(group)
+                            && usedAt.containsKey(key)
+                            && clock.getAsLong() - usedAt.get(key) < SILENCE_MS;
+        }
     }
 
     /**

@@ -57,7 +57,7 @@ final class Report {
                 holds.add(item);
             }
             state.put("holds", holds);
-            state.put("transactionSince", cleaner.transactionSince);
+            state.put("transactionSince", cleaner.transactions.openSince);
         }
         // Clients parse the config as a properties file, in which a backslash is an escape.
         settings.setProperty(KEY, Json.write(state).replaceAll("\\\\(u....|.)", " "));

@@ -41,7 +41,7 @@ final class Requests implements NettyRequestProcessor {
                 body = onReport(fields);
                 break;
             case "release":
-                body = onRelease(cleaner.readers, fields);
+                body = onRelease(cleaner, fields);
                 break;
             default:
                 body = cleaner.readers.holding;
@@ -72,10 +72,16 @@ final class Requests implements NettyRequestProcessor {
         return state;
     }
 
-    private Object onRelease(Readers readers, Map<String, String> fields) {
+    private Object onRelease(Cleaner cleaner, Map<String, String> fields) {
         Map<String, Object> result = new HashMap<>();
-        if (fields.containsKey("group")) {
-            result.put("isKnown", readers.release(fields.get("group"), fields.get("topic")));
+        String group = fields.get("group");
+        String topic = fields.get("topic");
+        if (Transactions.TOPIC.equals(topic)) {
+            result.put("isKnown", cleaner.transactions.release(group));
+        } else if (group != null && cleaner.readers.isReading(group, topic)) {
+            result.put("isReading", true);
+        } else if (group != null) {
+            result.put("isKnown", cleaner.readers.release(group, topic));
         }
         String hash = String.valueOf(retention.releases.save().hashCode());
         result.put("isCopied", retention.replicas.haveReleases(hash, Retention.now()));

@@ -217,6 +217,25 @@ public class HoldsTest {
         assertEquals(Hold.NOTHING, floorAfter(1));
     }
 
+    @Test
+    public void aGroupIsReadingUntilItDisconnectsOrFallsSilent() {
+        broker.commit("billing", "orders", 0, broker.append("orders", 0));
+        floor();
+        assertFalse(readers.isReading("billing", "orders"));
+
+        broker.subscriptions.put("billing", Collections.singleton("orders"));
+        assertTrue(readers.isReading("billing", "%RETRY%billing+orders"));
+        assertFalse(readers.isReading("billing", "%DLQ%billing"));
+        broker.subscriptions.clear();
+
+        readers.onRequest("orders@billing", true);
+        assertTrue(readers.isReading("billing", "orders"));
+        floorAfter(1);
+        assertTrue(readers.isReading("billing", "orders"));
+        floorAfter(61_000);
+        assertFalse(readers.isReading("billing", "orders"));
+    }
+
     private long floorAfter(long millis) {
         now += millis;
         return floor();

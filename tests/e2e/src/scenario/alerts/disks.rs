@@ -3,27 +3,19 @@
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use nix::sys::statvfs::statvfs;
-use serde_json::Value;
 
-use crate::kubelet::volumes::node_disk_path;
 use crate::release::Release;
 use crate::scenario::harness::BROKER_GROUP;
 
 /// Returns each broker's Pod name and volume directory. Fails unless there are `count` brokers.
 pub fn broker_volume_dirs(release: &Release, count: usize) -> Result<Vec<(String, PathBuf)>> {
     let prefix = format!("{}-{BROKER_GROUP}-", release.namespace);
-    let volumes = release.objects.iter().filter(|object| object["kind"] == "PersistentVolume");
     let mut disks = Vec::new();
-    for volume in volumes {
-        let text =
-            |pointer: &str| volume.pointer(pointer).and_then(Value::as_str).context("a volume that is not local");
-        let name = text("/metadata/name")?;
-        let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
+    for (name, dir) in release.volume_directories()? {
         // A broker's PersistentVolume is named `NAMESPACE-GROUP-ORDINAL-store`.
         if let Some(ordinal) = name.strip_prefix(&prefix).and_then(|rest| rest.strip_suffix("-store")) {
-            let dir = node_disk_path(&release.testbed.scratch, node, text("/spec/local/path")?);
             disks.push((format!("{BROKER_GROUP}-{ordinal}"), dir));
         }
     }

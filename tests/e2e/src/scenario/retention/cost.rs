@@ -41,7 +41,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = [warm_up(&keeping)?, warm_up(&deleting)?];
 
     let ratio = compare(&clients, "default", "deleteUnconsumed", measured)?;
-    let cores = processes::measure_threads(&keeping, "rmq-", Duration::from_mins(1))?;
+    let cores = processes::measure_threads(&keeping, "rmq-", Duration::from_mins(1))?.process;
     let note = format!("the cleaner's threads use {:.1} % of a core", cores * 100.0);
     log_note(measured, note.clone());
     drop(clients);

@@ -2,6 +2,7 @@
 
 pub mod cost;
 mod pending;
+pub mod restored;
 pub mod stock;
 
 use std::collections::BTreeSet;
@@ -277,7 +278,7 @@ impl<'a> Run<'a> {
     fn stop_for_a_month(&self) -> Result<()> {
         let brokers = self.release.pods("broker");
         brokers.iter().try_for_each(|pod| pod.keep_down())?;
-        self.stores.iter().try_for_each(|store| backdate(store))?;
+        self.stores.iter().try_for_each(|store| backdate(store, LONG_STOP))?;
         for pod in &brokers {
             pod.allow_restart();
         }
@@ -315,7 +316,9 @@ impl<'a> Run<'a> {
         self.await_rejection(STOPPING)?;
         let guide = GuideSession::open(&self.release.testbed, "docs/retention.md")?;
         guide.ensure_refused("docs/retention.md", "release", &[("billing", "biling")], "has no offset")?;
-        guide.run_steps(&["release"])?;
+        guide.ensure_refused("docs/retention.md", "release", &[("billing", STEADY)], "still reads")?;
+        // The group counts as running for a minute after its last request.
+        wait_for("release", TIMEOUT, || Ok(guide.run_steps(&["release"]).ok()))?;
         self.await_resumption("the release", measured)?;
         self.fail_over()?;
         self.await_written(VOLUME_MIB, TIMEOUT)
@@ -361,7 +364,7 @@ impl<'a> Run<'a> {
         }
         roll_out(&objects)?;
         let log = self.stores[0].join("commitlog");
-        backdate(&log)?;
+        backdate(&log, LONG_STOP)?;
         let files = aging::data_files(&log)?;
         faults::await_all_rollouts(self.release)?;
         fill_disk(&self.stores[0], 0.91)?;
@@ -393,12 +396,12 @@ impl<'a> Run<'a> {
     }
 }
 
-fn backdate(directory: &Path) -> Result<()> {
+fn backdate(directory: &Path, age: Duration) -> Result<()> {
     for path in aging::data_files(directory)? {
         if path.is_dir() {
-            backdate(&path)?;
+            backdate(&path, age)?;
         } else {
-            File::options().write(true).open(&path)?.set_modified(SystemTime::now() - LONG_STOP)?;
+            File::options().write(true).open(&path)?.set_modified(SystemTime::now() - age)?;
         }
     }
     Ok(())

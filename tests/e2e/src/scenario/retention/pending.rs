@@ -18,9 +18,9 @@ use crate::scenario::traffic::unix_millis;
 pub const FAILING_GROUP: &str = "failing";
 pub const POP_GROUP: &str = "slow";
 
-const DEAD_LETTER_TOPIC: &str = "%DLQ%failing";
+pub const DEAD_LETTER_TOPIC: &str = "%DLQ%failing";
 const TIMER_TOPIC: &str = "reminders";
-const POP_TOPIC: &str = "reports";
+pub const POP_TOPIC: &str = "reports";
 const POP_BODY: &str = "unacknowledged-report";
 const TRANSACTION_BODY: &str = "undecided-payment";
 
@@ -31,7 +31,7 @@ const TIMER_DELAY: Duration = Duration::from_mins(6);
 
 const INVISIBLE_MS: u64 = 3_600_000;
 
-fn ask_master(release: &Release, request: &Request) -> Result<Response> {
+pub fn ask_master(release: &Release, request: &Request) -> Result<Response> {
     let (address, _) = faults::await_master(release, BROKER_GROUP)?;
     release.with_admin_client(|cluster| cluster.request(&address, request))
 }
@@ -155,6 +155,10 @@ pub fn receive_again(release: &Release, receipt: &BTreeMap<String, String>) -> R
         .with_field("offset", 0)
         .with_field("invisibleTime", 1000);
     ask_master(release, &request)?;
+    await_retry(release)
+}
+
+pub fn await_retry(release: &Release) -> Result<()> {
     let retry = wait_for("retry", TIMEOUT, || Ok(pop(release).is_ok_and(|it| it.contains(POP_BODY)).then_some(())));
     Assertion::NothingLost.label_error(retry)
 }

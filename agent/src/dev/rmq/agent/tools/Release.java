@@ -1,5 +1,6 @@
 package dev.rmq.agent.tools;
 
+import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
 
@@ -7,15 +8,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 
-/** {@code release GROUP TOPIC}: lets the brokers delete what a consumer group has not read. */
+/**
+ * {@code release GROUP TOPIC}: lets the brokers delete what a consumer group has not read, or rolls
+ * back the old transactions of a producer group.
+ */
 final class Release {
+    private static final String TRANSACTIONS = "RMQ_SYS_TRANS_HALF_TOPIC";
     private static final int COPY_TIMEOUT_S = 30;
 
     private Release() {}
 
     static int run(Context context, Properties config, List<String> arguments) {
         if (arguments.size() != 2) {
-            context.err.println("usage: release CONSUMER_GROUP TOPIC");
+            context.err.println("usage: release GROUP TOPIC");
             return Tools.USAGE;
         }
         String group = arguments.get(0);
@@ -31,21 +36,30 @@ final class Release {
         for (String name : registry.groups.keySet()) {
             for (String master : registry.masters(name)) {
                 Request request = request().with("group", group).with("topic", topic);
-                if (context.call(master, request).json().get("isKnown").isTrue()) {
+                Json result = context.call(master, request).json();
+                if (result.get("isReading").isTrue()) {
+                    throw new Failure(
+                            String.format(
+                                    "Consumer group %s still reads topic %s on %s. Stop its"
+                                        + " consumers and wait a minute, or reset its offsets.",
+                                    group, topic, name));
+                }
+                if (result.get("isKnown").isTrue()) {
                     awaitReplicas(context, master);
-                    context.out.println(
-                            name + ": released consumer group " + group + " from " + topic);
+                    context.out.println(name + ": released group " + group + " from " + topic);
                     isKnown = true;
                 }
             }
         }
         if (!isKnown) {
             throw new Failure(
-                    "Consumer group "
-                            + group
-                            + " has no offset in topic "
-                            + topic
-                            + ". `rmq status` lists the groups that hold messages.");
+                    String.format(
+                            topic.equals(TRANSACTIONS)
+                                    ? "Producer group %s has no transaction that is an hour old."
+                                    : "Consumer group %s has no offset in topic %s."
+                                            + " `rmq status` lists the groups that hold messages.",
+                            group,
+                            topic));
         }
         return Tools.SUCCESS;
     }
