@@ -8,6 +8,9 @@ use crate::values::{AccessRule, AclSync, Permission, SyncMode};
 /// The key of the file in the sync's ConfigMap.
 pub(crate) const SYNC_FILE: &str = "users";
 
+/// The directory of the administrator's Secret in the sync's volume. No Secret can have this name.
+pub(crate) const ADMIN_DIR: &str = "ADMIN";
+
 /// The label `app.kubernetes.io/component` of the sync's objects.
 pub(crate) const SYNC_COMPONENT: &str = "acl-sync";
 

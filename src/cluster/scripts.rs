@@ -3,6 +3,12 @@
 /// The topics Job of a cluster without the agent.
 pub(crate) const TOPICS: &str = include_str!("../../templates/topics.sh");
 
+/// Writes the ACL credentials from the Secrets into a Pod's config files.
+pub(crate) const CREDENTIALS: &str = include_str!("../../templates/credentials.sh");
+
+/// Merges a broker's config with the user's `configSecret`. With ACL, it follows [`CREDENTIALS`].
+pub(crate) const CONFIG_SECRET: &str = include_str!("../../templates/config-secret.sh");
+
 /// The init container of `agent.inImage`.
 pub(crate) const IMAGE_CHECK: &str = include_str!("../../templates/check-image.sh");
 

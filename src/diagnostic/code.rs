@@ -233,7 +233,7 @@ codes! {
     /// Fix: set `acl.enabled: true`, and remove `acl.enforce: false`.
     PRODUCTION_WITHOUT_ACL = 70 "production-without-acl";
     /// `rmq lint --production`: a user that you remove from the values keeps its access.
-    /// Fix: list every user in `acl.users`, and set `acl.sync: prune`.
+    /// Fix: remove `acl.sync`, or set it to `prune`.
     PRODUCTION_WITHOUT_PRUNE = 71 "production-without-prune";
     /// `rmq lint --production`: servers accept connections without TLS.
     /// Fix: set `tls.enabled: true` and `tls.mode: required`.

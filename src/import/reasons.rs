@@ -41,7 +41,7 @@ reasons! {
         "use up to 64 letters, digits, `-`, `_` and `.`; the name `admin` is reserved for the administrator";
     InvalidPassword:
         "skipped ACL users with a missing or unsupported password",
-        "use 1 to 64 ASCII characters without spaces, quotes or backslashes";
+        "use only printable ASCII characters";
     ImplicitlyTyped:
         "unquoted credentials are imported as written, but RocketMQ up to 5.1.0 may read them as a number, boolean or \
          date",

@@ -48,7 +48,9 @@ fn no_mode_has_a_trace_of_a_disabled_agent() {
 
 #[test]
 fn the_acl_provider_does_not_depend_on_the_agent() {
-    let manifests = run(&["render"], &[ACL, DISABLED].concat()).stdout;
+    let values = [ACL, DISABLED].concat();
+    assert!(run(&["render"], &values).stderr.contains("or set `acl.sync: create`"));
+    let manifests = run(&["render", "--set", "acl.sync=create"], &values).stdout;
     assert!(manifests.contains("  rmq-acl.jar: ") && !manifests.contains("rmq-agent"));
 }
 

@@ -151,7 +151,7 @@ fn a_topic_without_a_number_of_queues_gets_the_default() {
 fn no_account_or_administrator_is_dropped_silently() {
     let importer = Importer::new("administrators");
     for (accounts, expected) in [
-        ("{accessKey: a, secretKey: 'b c', admin: true}", "this Secret was not generated: `rocketmq-admin`"),
+        ("{accessKey: a, secretKey: 'bé', admin: true}", "this Secret was not generated: `rocketmq-admin`"),
         (
             "{accessKey: a, secretKey: x, admin: true}, {accessKey: b, secretKey: x, admin: true}",
             "these ACL users can only produce and consume: `b`",

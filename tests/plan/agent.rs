@@ -73,6 +73,19 @@ fn the_upgrade_from_15b44d42_assesses_the_proxies() {
 }
 
 #[test]
+fn the_upgrade_from_15b44d42_assesses_acl() {
+    let old = read("tests/e2e/released/acl-provider.yaml");
+    let old = old.replace("namespace: synced", "namespace: default").replace(".synced.svc", ".default.svc");
+    let values = read("tests/e2e/values/acl-replicated.yaml") + &read("tests/e2e/values/small.yaml");
+    for (mode, removes_rules) in [("managed", true), ("create", false)] {
+        let new = try_render(&values, Some(&format!("protectClaims=false,acl.sync=\"{mode}\""))).unwrap();
+        let assessment = assess(&old, &new);
+        assert!(assessment.not_assessed.is_empty(), "{}", plan_text(&assessment));
+        assert_eq!(plan_text(&assessment).contains("lose the rules that were added by hand"), removes_rules);
+    }
+}
+
+#[test]
 fn controllers_that_lose_the_agent_can_lose_elections() {
     for values in ["{}", "controller: {placement: namesrv}"] {
         let with_agent = render(values);

@@ -31,7 +31,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     for (release, new) in declarations(comparison.new) {
         let Some(old) = old_declarations.get(&release) else {
             // The old users are unknown, or ACL was off. Brokers keep their users while it is off.
-            for verdict in mode_verdicts(SyncMode::Create, new.declared.mode) {
+            for verdict in mode_verdicts(SyncMode::Create, &new.declared) {
                 if comparison.old.has_servers() {
                     collector.record(&new.object, String::new(), verdict);
                 }
@@ -112,11 +112,11 @@ fn add_permission(user: &mut DeclaredUser, resource: &str, permission: &str) -> 
 fn compare(old: &DeclaredUsers, new: &DeclaredUsers) -> Vec<(String, Verdict)> {
     let mode_change = format!("~ acl.sync: {} -> {}", old.mode.as_str(), new.mode.as_str());
     let mut verdicts: Vec<(String, Verdict)> =
-        mode_verdicts(old.mode, new.mode).into_iter().map(|verdict| (mode_change.clone(), verdict)).collect();
+        mode_verdicts(old.mode, new).into_iter().map(|verdict| (mode_change.clone(), verdict)).collect();
     let is_followed = new.mode != SyncMode::Create;
     for (name, before) in &old.users {
         let Some(after) = new.users.get(name) else {
-            verdicts.push((format!("- user {name}"), removed_verdict(new.mode)));
+            verdicts.push((format!("- user {name}"), removed_verdict([old.mode, new.mode])));
             continue;
         };
         let (lost, gained) = (missing_permissions(before, after), missing_permissions(after, before));
@@ -154,9 +154,14 @@ fn missing_permissions(user: &DeclaredUser, other: &DeclaredUser) -> Vec<String>
     missing
 }
 
-fn mode_verdicts(old: SyncMode, new: SyncMode) -> Vec<Verdict> {
-    let mut verdicts = Vec::new();
-    if old == SyncMode::Create && new > old {
+fn mode_verdicts(old: SyncMode, declared: &DeclaredUsers) -> Vec<Verdict> {
+    let (mut verdicts, new) = (Vec::new(), declared.mode);
+    let adopts_users = old == SyncMode::Create && new > old && !declared.users.is_empty();
+    if adopts_users && new == SyncMode::Managed {
+        let message = msg!("ACL users in the values lose the rules that were added by hand");
+        let help = msg!("A password that differs from its Secret stays, and the ACL sync is unready until you decide");
+        verdicts.push(Effect::new(Severity::Clients, message).help(help).into());
+    } else if adopts_users {
         let message =
             msg!("Passwords and rules that were set by hand are overwritten with those in the values and Secrets");
         verdicts.push(harmful(Severity::Clients, message));
@@ -166,7 +171,7 @@ fn mode_verdicts(old: SyncMode, new: SyncMode) -> Vec<Verdict> {
         let help = msg!("Compare `mqadmin listUser` with `acl.users` first");
         verdicts.push(Effect::new(Severity::Clients, message).help(help).into());
     }
-    if new < old {
+    if new < old.min(SyncMode::Managed) {
         let message = msg!("From now on, some revocations in the values do not take effect");
         verdicts.push(harmful(Severity::Behind, message));
     }
@@ -175,15 +180,23 @@ fn mode_verdicts(old: SyncMode, new: SyncMode) -> Vec<Verdict> {
 
 /// A revocation without effect ranks with removed access control, so that it fails the documented CI gate.
 pub(super) fn ineffective_revocation(message: Message) -> Verdict {
-    let help = msg!("Set `acl.sync: prune`, or make the same change with `mqadmin`");
+    let help = msg!("Remove `acl.sync`, or make the same change with `mqadmin`");
     Effect::new(Severity::Stop, message).help(help).into()
 }
 
-pub(super) fn removed_verdict(mode: SyncMode) -> Verdict {
-    if mode == SyncMode::Prune {
-        return harmful(Severity::Clients, msg!("These ACL users are deleted, so their clients are rejected"));
+/// `managed` deletes only the users that it has marked, which an earlier sync may not have done.
+pub(super) fn removed_verdict(modes: [SyncMode; 2]) -> Verdict {
+    match modes {
+        [_, SyncMode::Prune] | [SyncMode::Managed, SyncMode::Managed] => {
+            harmful(Severity::Clients, msg!("These ACL users are deleted, so their clients are rejected"))
+        }
+        [_, SyncMode::Managed] => {
+            let message = msg!("ACL users can keep their access if you remove them while `acl.sync` changes");
+            let help = msg!("Remove them in a later change, or delete them with `mqadmin`");
+            Effect::new(Severity::Stop, message).help(help).into()
+        }
+        _ => ineffective_revocation(msg!("Removed ACL users keep their access: this `acl.sync` deletes no user")),
     }
-    ineffective_revocation(msg!("Removed ACL users keep their access: only `acl.sync: prune` deletes a user"))
 }
 
 fn narrowed_verdict(is_followed: bool) -> Verdict {
@@ -199,7 +212,7 @@ fn widened_verdict(is_followed: bool) -> Verdict {
     }
     let message = msg!("Added ACL rules do not take effect: `acl.sync: create` updates no user");
     Effect::new(Severity::Behind, message)
-        .help(msg!("Set `acl.sync: prune`, or make the same change with `mqadmin`"))
+        .help(msg!("Remove `acl.sync`, or make the same change with `mqadmin`"))
         .into()
 }
 

@@ -11,7 +11,7 @@ use super::json::{ABSENT, Lookup, to_u32};
 use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, reported_elsewhere_if, unknown};
 use super::{Effect, Severity};
-use crate::cluster::acl_users::{DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::acl_users::{ADMIN_DIR, DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
 use crate::cluster::{Role, naming};
 use crate::diagnostic::msg;
 
@@ -100,7 +100,10 @@ fn is_as_in_brokers(brokers: &[Value], path: &[&str], value: &Value) -> bool {
         let key = if *key == SYNC_COMPONENT { Role::Broker.label() } else { key };
         found = match found.as_array() {
             Some(items) => {
-                let named = items.iter().find(|item| item.field("name") == key || item.field("mountPath") == key);
+                let named = items.iter().find(|item| {
+                    let file = item.items("secret.items").first().unwrap_or(&ABSENT).field("path");
+                    [item.field("name"), item.field("mountPath"), file].iter().any(|name| *name == key)
+                });
                 named.or_else(|| items.get(key.parse::<usize>().ok()?)).unwrap_or(&ABSENT)
             }
             None => found.field(key),
@@ -129,7 +132,7 @@ fn lists_every_broker(sync: &ObjectVersion<'_>, brokers: &[Value]) -> bool {
     })
 }
 
-/// Returns true if the volume `passwords` holds exactly the Secrets of the declared users.
+/// Returns true if the volume `passwords` holds exactly the Secrets of the declared users, besides the administrator's.
 fn mounts_every_password(sync: &ObjectVersion<'_>) -> bool {
     let config_map = sync.side.objects_named("ConfigMap", &sync.object.identity.name).next();
     let Some(users) = config_map.and_then(|object| declared(object.value().at("data").field(SYNC_FILE))) else {
@@ -140,5 +143,9 @@ fn mounts_every_password(sync: &ObjectVersion<'_>) -> bool {
         let item = json!({"key": "password", "path": format!("{name}/password")});
         sources.push(json!({"secret": {"name": name, "optional": true, "items": [item]}}));
     }
-    item_named(sync.value.pod_spec().items("volumes"), "passwords").items("projected.sources") == sources
+    let is_admins = |source: &&Value| {
+        source.items("secret.items").iter().all(|item| item.text("path").is_some_and(|it| it.starts_with(ADMIN_DIR)))
+    };
+    let mounted = item_named(sync.value.pod_spec().items("volumes"), "passwords").items("projected.sources");
+    mounted.iter().filter(|source| !is_admins(source)).eq(&sources)
 }

@@ -77,6 +77,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => {
             assess_volume(pair, change.new.as_str()?)
         }
+        ["initContainers", "credentials", "args", "0"] => assess_credentials_script(change),
         [list @ ("containers" | "initContainers"), name, rest @ ..] => {
             let [old, new] = [&pair.old, &pair.new].map(|resource| {
                 resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name)
@@ -90,6 +91,14 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         }
         _ => None,
     }
+}
+
+/// Assesses an update of the credentials script to that of this build.
+fn assess_credentials_script(change: &Change<'_>) -> Option<Verdict> {
+    let [old, new] = change.values().map(|script| script.unwrap_or_default().replace("$$", "$"));
+    let suffix = if old.ends_with(scripts::CONFIG_SECRET) { scripts::CONFIG_SECRET } else { "" };
+    let is_update = old.lines().next() == new.lines().next() && new == [scripts::CREDENTIALS, suffix].concat();
+    is_update.then_some(Verdict::Harmless("the new script writes the same credentials"))
 }
 
 /// Returns true if the Pods load the jars from their image (`agent.inImage`).

@@ -12,7 +12,8 @@ use crate::yaml::{Node, Value};
 /// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
 pub(super) fn acl_sync(input: &ResolveInput<'_>) -> Option<AclSync> {
     let acl = &input.values.acl;
-    let mode = SyncMode::parse(input.yaml_node_at("acl.sync")?.as_str()?)?;
+    let mode =
+        input.yaml_node_at("acl.sync").and_then(Node::as_str).map_or(Some(SyncMode::Managed), SyncMode::parse)?;
     if !acl.enabled || mode == SyncMode::Create {
         return None;
     }
@@ -72,7 +73,11 @@ fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Dia
     if !cluster.has_agent() {
         let error = input.invalid_value("acl.sync", msg!("`acl.sync: {}` needs the agent", sync.mode.as_str()));
         let error = error.note("`mqadmin` accepts passwords only as arguments, which other processes can read");
-        diagnostics.push(error.help("remove `agent.enabled: false`, or set `acl.sync: create`"));
+        diagnostics.push(
+            error.help(
+                "remove `agent.enabled: false`, or set `acl.sync: create`, which never changes or deletes a user",
+            ),
+        );
     }
     if sync.mode == SyncMode::Prune && !input.loaded.is_set("acl.users") {
         let error = input.invalid_value("acl.sync", "`acl.sync: prune` without `acl.users` would delete every user");
@@ -84,7 +89,7 @@ fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Dia
 fn check_user_without_sync(input: &ResolveInput<'_>, index: usize, user: &User, diagnostics: &mut Diagnostics) {
     let mut report = |field: String, message: Message| {
         let error = input.invalid_value(&format!("acl.users[{index}].{field}"), message);
-        diagnostics.push(error.help("set `acl.sync: prune` or `acl.sync: update`; see docs/accounts.md"));
+        diagnostics.push(error.help("remove `acl.sync`; see docs/accounts.md"));
     };
     if is_monitor(input, index) {
         report("monitor".to_owned(), msg!("`acl.sync: create` cannot create a monitor"));

@@ -147,7 +147,7 @@ impl UnusedKeyChecker<'_> {
             self.report_section("acl", &[], "`acl.enabled` is false");
         }
         if self.cluster.acl_sync().is_none() {
-            self.report(&["aclSync"], "the Deployment is rendered only with ACL, and `acl.sync: update` or `prune`");
+            self.report(&["aclSync"], "the Deployment is rendered only with ACL, and not with `acl.sync: create`");
         }
         if !toolbox.enabled {
             self.report_section("toolbox", &[], "`toolbox.enabled` is false");

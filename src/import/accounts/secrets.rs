@@ -6,7 +6,6 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::schema::format;
 use crate::yaml::{Node, mapping, write};
 
-const MAX_PASSWORD_BYTES: usize = 64;
 /// The maximum length of a release name. A Secret name has at most 253 characters, and must also fit `-account-`, an
 /// account name and a number.
 const MAX_RELEASE_NAME_BYTES: usize = 170;
@@ -67,10 +66,9 @@ impl<'a> Secrets<'a> {
     }
 }
 
-/// Returns true if a password is safe to write both in a broker config file and in JSON.
+/// Returns true if the Pods accept this password.
 pub(super) fn is_valid_password(text: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-    (1..=MAX_PASSWORD_BYTES).contains(&text.len()) && text.bytes().all(is_allowed)
+    !text.is_empty() && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
 /// Returns true if the account name cannot be used in the Secret's mount path, `NAME/password`.

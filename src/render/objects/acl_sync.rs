@@ -2,12 +2,13 @@
 
 use minijinja::context;
 
+use super::credentials::optional_projection;
 use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{self, ConfigMapFile};
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::probe::exec_action;
 use super::{ObjectRenderer, agent, object, topics};
-use crate::cluster::acl_users::{DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::acl_users::{ADMIN_DIR, DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
 use crate::cluster::{Cluster, Memory, Process, Resources, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -22,7 +23,9 @@ pub(in crate::render) const TEMPLATE: &str = "acl-sync-deployment.yaml.j2";
 const ROLE: Role = Role::Topics;
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    let (Some(sync), Some(declared)) = (cluster.acl_sync(), cluster.declared_users()) else { return Ok(()) };
+    let (Some(acl), Some(sync), Some(declared)) = (&cluster.acl, cluster.acl_sync(), cluster.declared_users()) else {
+        return Ok(());
+    };
     let files = vec![ConfigMapFile { name: SYNC_FILE.to_owned(), text: declared.to_sync_file() }];
     let process = process(cluster, sync);
     let mut labels = selector(cluster, Component::Shared);
@@ -38,10 +41,15 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         container => pod::container_context(cluster, &process, container(cluster, &process)),
         pod => pod::pod_context(cluster, settings),
         readiness => subtree(exec_action(&agent::probe_command(cluster, ROLE, SYNC_COMPONENT))),
-        passwords => subtree(sequence([passwords_volume(&declared)])),
+        passwords => subtree(sequence([passwords_volume(&declared, &acl.admin_secret)])),
     };
-    renderer.emit(network::config_map(metadata(cluster, sync, &labels), files)?)?;
-    renderer.emit(object(TEMPLATE, metadata(cluster, sync, &labels), context))
+    // The running Pod rereads the ConfigMap, so a revocation need not wait for the brokers' sync wave. The Pod is ready
+    // only when the brokers run.
+    let name = naming::acl_sync(&cluster.release.name);
+    let first_wave = Metadata::new(cluster, Component::Shared, name.clone());
+    let last_wave = Metadata::in_last_sync_wave(cluster, Component::Shared, name);
+    renderer.emit(network::config_map(metadata(first_wave, sync, &labels), files)?)?;
+    renderer.emit(object(TEMPLATE, metadata(last_wave, sync, &labels), context))
 }
 
 fn process(cluster: &Cluster, sync: &AclSync) -> Process {
@@ -51,9 +59,7 @@ fn process(cluster: &Cluster, sync: &AclSync) -> Process {
     Process { role: ROLE, image, origin, memory, workload: sync.workload.clone() }
 }
 
-/// The Pod is ready only when the brokers run, so it belongs in the last sync wave.
-fn metadata(cluster: &Cluster, sync: &AclSync, selector: &StringMap) -> Metadata {
-    let mut meta = Metadata::in_last_sync_wave(cluster, Component::Shared, naming::acl_sync(&cluster.release.name));
+fn metadata(mut meta: Metadata, sync: &AclSync, selector: &StringMap) -> Metadata {
     meta.annotations.extend(sync.workload.annotations.clone());
     let mut labels = sync.workload.labels.clone();
     labels.extend(std::mem::take(&mut meta.labels));
@@ -81,11 +87,9 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     }
 }
 
-/// Each Secret is optional, so that a missing one does not keep the Pod from updating the other users.
-fn passwords_volume(declared: &DeclaredUsers) -> yaml::Value {
-    let sources = declared.secrets().into_iter().map(|name| {
-        let item = mapping([("key", "password".into()), ("path", format!("{name}/password").into())]);
-        mapping([("secret", mapping([("name", name.into()), ("optional", true.into()), ("items", sequence([item]))]))])
-    });
+/// The sync also watches the administrator's Secret.
+fn passwords_volume(declared: &DeclaredUsers, admin_secret: &str) -> yaml::Value {
+    let users = declared.secrets().into_iter().map(|name| optional_projection(name, name, &["password"]));
+    let sources = users.chain([optional_projection(admin_secret, ADMIN_DIR, &["username", "password"])]);
     mapping([("name", "passwords".into()), ("projected", mapping([("sources", sequence(sources))]))])
 }

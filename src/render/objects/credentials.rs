@@ -9,7 +9,7 @@ use super::java::CONFIG_DIR;
 use super::network::ConfigMapFile;
 use super::pod::{self, Env};
 use crate::cluster::naming::MERGED_CONFIG_DIR;
-use crate::cluster::{Cluster, Role};
+use crate::cluster::{Cluster, Role, scripts};
 use crate::render::subtree::{mapping, sequence};
 use crate::values::{AccessRule, Acl, Permission, User};
 use crate::yaml;
@@ -17,11 +17,6 @@ use crate::yaml;
 const SECRETS_DIR: &str = "/secrets";
 const CREDENTIALS_VOLUME: &str = "credentials";
 const SECRETS_VOLUME: &str = "secrets";
-/// The init container script that writes the ACL credentials from the Secrets into a Pod's config files.
-const CREDENTIALS_SCRIPT: &str = include_str!("../../../templates/credentials.sh");
-
-/// The script that merges a broker's config with the user's `configSecret`.
-const CONFIG_SCRIPT: &str = include_str!("../../../templates/config-secret.sh");
 const CONFIG_SECRET_KEY: &str = "broker.conf";
 
 /// The ACL file from which brokers create users. The init container inserts the passwords.
@@ -81,8 +76,8 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     let config_source = has_config_secret.then(|| secret_projection(config_secret, "", &[CONFIG_SECRET_KEY]));
     let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(cluster, acl, role));
     let sources = acl_sources.chain(config_source);
-    let acl_script = if cluster.acl.is_some() { CREDENTIALS_SCRIPT } else { "" };
-    let config_script = if has_config_secret { CONFIG_SCRIPT } else { "" };
+    let acl_script = if cluster.acl.is_some() { scripts::CREDENTIALS } else { "" };
+    let config_script = if has_config_secret { scripts::CONFIG_SECRET } else { "" };
     let script = [acl_script, config_script].concat();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
     // In Bash before version 5, the script's character ranges follow the locale's sort order.
@@ -100,8 +95,7 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
 fn acl_secret_projections(cluster: &Cluster, acl: &Acl, role: Role) -> Vec<yaml::Value> {
     let users = if role == Role::Broker { imported_users(cluster) } else { &[] };
     let admin = secret_projection(&acl.admin_secret, "admin/", &["username", "password"]);
-    let user_sources =
-        users.iter().map(|user| secret_projection(&user.secret, &format!("{}/", user.name), &["password"]));
+    let user_sources = users.iter().map(|user| optional_projection(&user.secret, &user.name, &["password"]));
     [admin].into_iter().chain(user_sources).collect()
 }
 
@@ -127,8 +121,17 @@ pub(super) fn account_mount(cluster: &Cluster) -> Option<yaml::Value> {
 
 /// Returns a projected volume source for the Secret `name`. `directory` is empty or ends with `/`.
 fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
-    let item = |key: &&str| mapping([("key", (*key).into()), ("path", format!("{directory}{key}").into())]);
-    mapping([("secret", mapping([("name", name.into()), ("items", sequence(keys.iter().map(item)))]))])
+    mapping([("secret", mapping([("name", name.into()), ("items", items(directory, keys))]))])
+}
+
+/// Returns a projected volume source whose Secret may be missing, so that one user cannot keep a Pod from starting.
+pub(super) fn optional_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
+    let items = items(&format!("{directory}/"), keys);
+    mapping([("secret", mapping([("name", name.into()), ("optional", true.into()), ("items", items)]))])
+}
+
+fn items(directory: &str, keys: &[&str]) -> yaml::Value {
+    sequence(keys.iter().map(|key| mapping([("key", (*key).into()), ("path", format!("{directory}{key}").into())])))
 }
 
 /// Returns the ACL 1.0 file that lists the declared users. At each start, a 5.x broker creates missing users from this

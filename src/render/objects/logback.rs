@@ -21,21 +21,28 @@ const MAX_ROTATED_FILES: u64 = 7;
 const CHATTY_LOGGERS: [&str; 5] =
     ["RocketmqColdCtr", "RocketmqPop", "RocketmqRemoting", "RocketmqTraffic", "RocketmqWaterMark"];
 
-const TEXT_PATTERN: &str = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n";
+/// Hides the signatures in logged requests and logins. A signature does not expire, so a reader could reuse it.
+const SIGNATURE_MASK: (&str, &str) = (r"(Signature\x22? ?[=:] ?\x22?)[\w+/=]+", "$1***");
 
 /// The regular expressions and replacements that turn any text into the content of a JSON string. The images have no
 /// JSON encoder, and a replacement cannot compute a code point, so other control characters become spaces.
 const JSON_ESCAPES: [(&str, &str); 4] =
     [(r"([\x22\x5c])", r"\\$1"), (r"\x0d?\x0a", r"\\n"), (r"\x09", r"\\t"), (r"[\x00-\x1f]", r"\ ")];
 
+fn replace(pattern: &str, (regex, replacement): (&str, &str)) -> String {
+    format!("%replace({pattern}){{'{regex}','{replacement}'}}")
+}
+
+fn text_pattern() -> String {
+    format!("%d{{yyyy-MM-dd HH:mm:ss.SSS}} %-5p [%t] %c{{0}} - {}%nopex", replace("%m%n%ex", SIGNATURE_MASK))
+}
+
 /// Returns the pattern for one JSON object per event. The agent's `JsonLines` prints the same fields.
 fn json_pattern() -> String {
     let mut pattern = r#"{"time":"%d{"yyyy-MM-dd'T'HH:mm:ss.SSSXXX"}","level":"%p""#.to_owned();
-    for (field, word) in [("thread", "%t"), ("logger", "%c"), ("message", "%m"), ("exception", "%ex")] {
-        let mut value = word.to_owned();
-        for (regex, replacement) in JSON_ESCAPES {
-            value = format!("%replace({value}){{'{regex}','{replacement}'}}");
-        }
+    let [message, exception] = ["%m", "%ex"].map(|word| replace(word, SIGNATURE_MASK));
+    for (field, word) in [("thread", "%t"), ("logger", "%c"), ("message", &message), ("exception", &exception)] {
+        let value = JSON_ESCAPES.into_iter().fold(word.to_owned(), |value, escape| replace(&value, escape));
         pattern.extend([",\"", field, "\":\"", &value, "\""]);
     }
     pattern + "}%nopex%n"
@@ -51,7 +58,7 @@ pub(super) fn settings(cluster: &Cluster) -> Value {
         debug => level == "DEBUG",
         json,
         // Neither pattern contains a character that XML text must escape.
-        pattern => Value::from_safe_string(if json { json_pattern() } else { TEXT_PATTERN.to_owned() }),
+        pattern => Value::from_safe_string(if json { json_pattern() } else { text_pattern() }),
     }
 }
 
@@ -79,6 +86,7 @@ pub(super) fn render_config_file(
         // `counts` adds the error log that the liveness probe of a controller reads to detect miscounted epochs.
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,
+        audit => cluster.acl.is_some() && matches!(role, Role::Broker | Role::Proxy),
         ..settings(cluster)
     };
     let text = renderer.templates.render("logback.xml.j2", context)?;

@@ -11,23 +11,27 @@ pub(crate) enum SyncMode {
     Create,
     /// The rules and passwords of the listed users are kept equal to the values.
     Update,
+    /// Users that were listed earlier are deleted.
+    Managed,
     /// Ordinary users that are not listed are deleted.
     Prune,
 }
 
 impl SyncMode {
-    const NAMES: &[&str] = &[Self::Create.as_str(), Self::Update.as_str(), Self::Prune.as_str()];
+    const NAMES: &[&str] =
+        &[Self::Create.as_str(), Self::Update.as_str(), Self::Managed.as_str(), Self::Prune.as_str()];
 
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Create => "create",
             Self::Update => "update",
+            Self::Managed => "managed",
             Self::Prune => "prune",
         }
     }
 
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        [Self::Create, Self::Update, Self::Prune].into_iter().find(|mode| mode.as_str() == text)
+        [Self::Create, Self::Update, Self::Managed, Self::Prune].into_iter().find(|mode| mode.as_str() == text)
     }
 }
 
@@ -54,11 +58,12 @@ section! {
         "服务端是否检查请求。仅在为运行中的集群启用 ACL 期间设为 false：见 docs/zh/security.md。";
     + Field::new(
         "sync",
-        Kind::Choice { default: "create", words: SyncMode::NAMES },
-        "How far brokers follow `users`. `create` only creates missing users, when a broker starts. `update` also \
-         applies changed rules and passwords, without a restart. `prune` also deletes users that are not listed.",
-        "Broker 在多大程度上遵循 `users`。`create` 只在 Broker 启动时创建缺少的用户；`update` 还会应用规则和密码的变更，\
-         且无需重启；`prune` 还会删除未列出的用户。",
+        Kind::Choice { default: "managed", words: SyncMode::NAMES },
+        "How far brokers follow `users`. `managed` applies changed rules and passwords, and deletes the users that you \
+         remove. `prune` also deletes users made by hand, and `update` deletes none. `create` only creates missing \
+         users, when a broker starts.",
+        "Broker 在多大程度上遵循 `users`。`managed` 应用规则和密码的变更，并删除被移除的用户；`prune` 还会删除手动创建的用户，\
+         `update` 不删除任何用户；`create` 只在 Broker 启动时创建缺少的用户。",
     );
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
         "ACL users for clients. `sync` says which changes to them take effect.",
@@ -81,8 +86,8 @@ section! {
         "monitor",
         Kind::Switch(false),
         "Whether the user may read statistics and list all topics and consumer groups, but no messages, users or \
-         broker settings. Requires `acl.sync: update` or `prune`.",
-        "该用户能否读取统计信息、列出所有主题和消费组；不含消息、用户和 Broker 配置。需要 `acl.sync: update` 或 `prune`。",
+         broker settings. Not available with `acl.sync: create`.",
+        "该用户能否读取统计信息、列出所有主题和消费组；不含消息、用户和 Broker 配置。`acl.sync: create` 不支持此项。",
     );
 }
 
@@ -91,8 +96,8 @@ section! {
     AccessRule;
     "topic" topic: String = Kind::optional_text(&format::TOPIC_RESOURCE),
         "The topic that the rule applies to, `%DLQ%GROUP` for a consumer group's dead letters, or `*` for all. A \
-         prefix such as `pay*` requires `acl.sync: update` or `prune`.",
-        "主题名；`%DLQ%GROUP` 表示某个消费组的死信，`*` 表示全部。`pay*` 这样的前缀需要 `acl.sync: update` 或 `prune`。";
+         prefix such as `pay*` is not available with `acl.sync: create`.",
+        "主题名；`%DLQ%GROUP` 表示某个消费组的死信，`*` 表示全部。`acl.sync: create` 不支持 `pay*` 这样的前缀。";
     "group" group: String = Kind::optional_text(&format::RESOURCE),
         "The consumer group that the rule applies to, a prefix, or `*` for all. Set either `topic` or `group`.",
         "消费组名或前缀；`*` 表示全部。每条规则只写主题或消费组之一。";

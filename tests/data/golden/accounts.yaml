@@ -79,12 +79,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -159,7 +159,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "13dc0dc3539673b6d0ed17983feeaac4"
+        rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -372,12 +372,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <!-- The liveness probe reads this file, and restarts a controller whose master epochs are wrong. -->
@@ -472,7 +472,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "01a091b7daa6b4f76d3b10b1fd5e9a3e"
+        rmq.dev/config-checksum: e22b0878ba302fe35432f818cd03f3f5
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -908,12 +908,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -921,6 +921,8 @@ data:
       <logger name="RocketmqRemoting" level="WARN"/>
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
@@ -928,13 +930,6 @@ data:
     </configuration>
   users.yml: |
     accounts:
-    - accessKey: "orders"
-      secretKey: orders/password
-      admin: false
-      defaultTopicPerm: DENY
-      topicPerms:
-      - "orders=PUB|SUB"
-      defaultGroupPerm: SUB
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1026,7 +1021,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "5f3796135c9f3a7badf1ea2461a73fbf"
+        rmq.dev/config-checksum: "12be6922c74ecccf64037f7b2113df0b"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1063,36 +1058,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -1145,6 +1148,7 @@ spec:
         - "-Dtls.enable=true"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1328,11 +1332,6 @@ spec:
                 path: admin/username
               - key: password
                 path: admin/password
-          - secret:
-              name: orders-account
-              items:
-              - key: password
-                path: orders/password
       - name: credentials
         emptyDir:
           medium: Memory
@@ -1403,6 +1402,7 @@ metadata:
 data:
   rmq-proxy.json: |
     {
+      "aclCacheExpiredSeconds": 60,
       "authenticationEnabled": "true",
       "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider",
       "authorizationEnabled": "true",
@@ -1427,7 +1427,8 @@ data:
       "tlsKeyPath": "/run/tls/tls.key",
       "tlsTestModeEnable": false,
       "topicRouteServiceCacheRefreshSeconds": 3,
-      "useEndpointPortFromRequest": true
+      "useEndpointPortFromRequest": true,
+      "userCacheExpiredSeconds": 60
     }
   rmq.proxy.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
@@ -1443,12 +1444,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -1457,6 +1458,8 @@ data:
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
       <logger name="RocketmqProxyWatermark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
@@ -1533,7 +1536,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: a6e206790057701f31d3f900d1cf0c92
+        rmq.dev/config-checksum: e25181a80faa3bbccb5f3e945421f74d
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1571,36 +1574,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -1844,7 +1855,7 @@ data:
     <configuration>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqClient" level="WARN"/>
@@ -1889,7 +1900,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "715d3e267074c03325beec24eaaceaa1"
+        rmq.dev/config-checksum: "1eb0a487415332289e975e084fbde9b9"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -2154,36 +2165,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2341,36 +2360,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2457,6 +2484,249 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 16Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  users: |
+    sync managed
+    user orders orders-account Group:*=Sub Topic:orders=Pub,Sub
+---
+# Source: rmq/templates/acl-sync-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  # The old Pod must stop even if the new one is unready. Otherwise it would keep restoring the old users.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: acl-sync
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: acl-sync
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "1bd010883eaf6fc2f1211570bfebaf13"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: acl-sync
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - acl-sync
+        env:
+        - name: TZ
+          value: UTC
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker"
+        - name: TLS
+          value: required
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - acl-sync
+          periodSeconds: 5
+          timeoutSeconds: 10
+          failureThreshold: 1
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: users
+          mountPath: /etc/acl-sync
+          readOnly: true
+        - name: passwords
+          mountPath: /run/passwords
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: users
+        configMap:
+          name: rocketmq-acl-sync
+      - name: passwords
+        projected:
+          sources:
+          - secret:
+              name: orders-account
+              optional: true
+              items:
+              - key: password
+                path: orders-account/password
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: ADMIN/username
+              - key: password
+                path: ADMIN/password
       - name: secrets
         projected:
           sources:

@@ -43,12 +43,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -123,7 +123,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "13dc0dc3539673b6d0ed17983feeaac4"
+        rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -359,12 +359,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <!-- The liveness probe reads this file, and restarts a controller whose master epochs are wrong. -->
@@ -459,7 +459,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "01a091b7daa6b4f76d3b10b1fd5e9a3e"
+        rmq.dev/config-checksum: e22b0878ba302fe35432f818cd03f3f5
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -918,12 +918,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -931,6 +931,8 @@ data:
       <logger name="RocketmqRemoting" level="WARN"/>
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
@@ -1029,7 +1031,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: b466f65d1c89f9657e03e5614ea2c909
+        rmq.dev/config-checksum: "12be6922c74ecccf64037f7b2113df0b"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1077,36 +1079,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -1473,12 +1483,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -1487,6 +1497,8 @@ data:
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
       <logger name="RocketmqProxyWatermark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
@@ -1561,7 +1573,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "5fe23983e06a89c9ad70069890854dea"
+        rmq.dev/config-checksum: ad061e9c85f76a142b743331fb3dc00a
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1612,36 +1624,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2308,36 +2328,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2508,36 +2536,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2666,8 +2702,6 @@ metadata:
     app.kubernetes.io/managed-by: rmq
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
 data:
   users: |
     sync prune
@@ -2734,36 +2768,44 @@ spec:
           set -eu
           umask 077
 
-          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
           secret() {
             local text
-            text=$(cat "/secrets/$1")
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
             case $text in
-            '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
-              exit 1
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
           }
 
           cd /run/rocketmq
           name=$(secret admin/username)
           password=$(secret admin/password)
           printf '%s\n%s\n' "$name" "$password" > account
-          printf 'accessKey: "%s"\nsecretKey: "%s"\n' "$name" "$password" > tools.yml
-          inner="{\"accessKey\":\"$name\",\"secretKey\":\"$password\"}"
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
           if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
-            { cat "/etc/rocketmq/$POD_NAME.conf" && echo "innerClientAuthenticationCredentials=$inner"; } > "$POD_NAME.conf"
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
             while IFS= read -r line; do
-              case $line in *'secretKey: '*) line="${line%%:*}: \"$(secret "${line#*: }")\"" ;; esac
-              printf '%s\n' "$line"
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
             # The last line of the file is the closing brace.
-            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
-              "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
           fi
         env:
         - name: LC_ALL
@@ -2878,6 +2920,14 @@ spec:
               items:
               - key: password
                 path: orders-account/password
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: ADMIN/username
+              - key: password
+                path: ADMIN/password
       - name: secrets
         projected:
           sources:

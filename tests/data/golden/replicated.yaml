@@ -41,12 +41,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -121,7 +121,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: b8f8fe35faeb648d743954e1d22fe96b
+        rmq.dev/config-checksum: f31be0e18b8c0d5ecf1817a1fd5811a1
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -431,12 +431,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -540,7 +540,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: ea90ba938ca801b1bf9e63f496ae2cc7
+        rmq.dev/config-checksum: "0cd5a177800fe595d5511e0d668a0652"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -927,12 +927,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -1036,7 +1036,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: e5d51db111f5a1bd89c58a05c88833cd
+        rmq.dev/config-checksum: bc3a58b78e019dda6489929e3486abc6
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1326,7 +1326,7 @@ data:
     <configuration>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqClient" level="WARN"/>
@@ -1366,7 +1366,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
+        rmq.dev/config-checksum: "6b8c6c17645a1c830aef0748f8503177"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

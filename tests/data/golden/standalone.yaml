@@ -41,12 +41,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -121,7 +121,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: b8f8fe35faeb648d743954e1d22fe96b
+        rmq.dev/config-checksum: f31be0e18b8c0d5ecf1817a1fd5811a1
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -351,12 +351,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -447,7 +447,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: bc292241d5aeceb3ee40a2634480fe06
+        rmq.dev/config-checksum: e38d5c19a73c6b3bb5685d43c88a0a0f
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -679,12 +679,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqColdCtr" level="WARN"/>
@@ -775,7 +775,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: a973762917ad981876a353895253effb
+        rmq.dev/config-checksum: b69531873848396f4d005cb2292d2523
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -990,7 +990,7 @@ data:
     <configuration>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqClient" level="WARN"/>
@@ -1030,7 +1030,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
+        rmq.dev/config-checksum: "6b8c6c17645a1c830aef0748f8503177"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

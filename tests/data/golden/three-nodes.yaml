@@ -41,12 +41,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <root level="INFO">
@@ -206,7 +206,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: c95651a298e65d583e6696403bbf6c28
+        rmq.dev/config-checksum: "1db27f0ef6b083acfb7b4ab5a8820712"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -478,12 +478,12 @@ data:
           <maxFileSize>131072KB</maxFileSize>
         </triggeringPolicy>
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <root level="INFO">
@@ -724,7 +724,7 @@ spec:
         app.kubernetes.io/name: rocketmq
         rmq.dev/group: "0"
       annotations:
-        rmq.dev/config-checksum: b622645ced2b4f5bde0e2923b81d3315
+        rmq.dev/config-checksum: "13e10376c04e36712b33aaaed76b9b8d"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -957,7 +957,7 @@ data:
     <configuration>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqClient" level="WARN"/>
@@ -997,7 +997,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
+        rmq.dev/config-checksum: "6b8c6c17645a1c830aef0748f8503177"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1159,7 +1159,7 @@ data:
     <configuration>
       <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %replace(%m%n%ex){'(Signature\x22? ?[=:] ?\x22?)[\w+/=]+','$1***'}%nopex</pattern>
         </encoder>
       </appender>
       <logger name="RocketmqClient" level="WARN"/>
@@ -1200,7 +1200,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "96da330b0c7dae585818fc66194e94e8"
+        rmq.dev/config-checksum: "6b8c6c17645a1c830aef0748f8503177"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

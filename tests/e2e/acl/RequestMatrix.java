@@ -1,4 +1,6 @@
+import apache.rocketmq.v2.ClientType;
 import apache.rocketmq.v2.MessagingServiceGrpc;
+import apache.rocketmq.v2.TelemetryCommand;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -10,9 +12,11 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.SessionCredentials;
+import org.apache.rocketmq.client.impl.ClientRemotingProcessor;
 import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageDecoder;
@@ -34,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -52,6 +57,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class RequestMatrix {
     private static final String[] USERS = {"anonymous", "no-rules", "with-rules"};
     private static final boolean HAS_MONITOR = Boolean.getBoolean("monitor");
+    private static final boolean WATCHES_CHECKS = Boolean.getBoolean("checks");
     private static final int TIMEOUT_MS = 5_000;
 
     /** A proxy reports a denial as a system error, so only the text identifies it. */
@@ -105,6 +111,10 @@ public final class RequestMatrix {
     private final NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
     private final Set<Integer> codes = new TreeSet<>();
     private final Map<String, String> defaults = new HashMap<>();
+
+    /** How many transaction checks each producer has received, by {@code SERVER USER TOPIC}. */
+    private final Map<String, Integer> checks = new ConcurrentHashMap<>();
+
     private long ownMessage;
     private long otherMessage;
     private long misdirectedMessage;
@@ -153,8 +163,14 @@ public final class RequestMatrix {
         otherMessage = store(broker, Target.OTHER_TOPIC, "payments");
         misdirectedMessage = store(broker, Target.OWN, "payments");
         halfMessage = store(broker, Target.OWN, "orders\u0002TRAN_MSG\u0001true");
+        if (WATCHES_CHECKS) {
+            watchTransactionChecks(args);
+        }
         if (args.length > 3) {
             sendGrpcRequests(args[4]);
+        }
+        reportTransactionChecks();
+        if (args.length > 3) {
             sendRemotingRequests("proxy", args[3]);
         }
         sendRemotingRequests("broker", broker);
@@ -175,6 +191,109 @@ public final class RequestMatrix {
             throw new IllegalStateException("cannot store a message: " + response);
         }
         return MessageDecoder.decodeMessageId(response.getExtFields().get("msgId")).getOffset();
+    }
+
+    /** Leaves transactions open, and lets a user without a rule join each producer group. */
+    private void watchTransactionChecks(String[] args) throws Exception {
+        for (int i = 2; i < Math.min(args.length, 4); i++) {
+            String server = i == 2 ? "broker" : "proxy";
+            for (String user : new String[] {"mixture", "with-rules"}) {
+                joinProducerGroup(server, args[i], user);
+            }
+            leaveOpen(args[i], "transactional", server);
+        }
+        if (args.length > 4) {
+            joinAsGrpcProducer(args[4]);
+            leaveOpen(args[2], "transactional", "transactional");
+            leaveOpen(args[2], "payments", "transactional");
+        }
+    }
+
+    private void leaveOpen(String address, String topic, String group) throws Exception {
+        RemotingCommand request = request(RequestCode.SEND_MESSAGE, Target.OWN);
+        request.addExtField("topic", topic);
+        request.addExtField("producerGroup", group);
+        request.addExtField("sysFlag", "4");
+        String properties = "TRAN_MSG=true;PGROUP=" + group + ";UNIQ_KEY=" + topic + group;
+        request.addExtField("properties", properties.replace('=', '\1').replace(';', '\2'));
+        RemotingCommand response = send(address, "admin", request);
+        if (response.getCode() != ResponseCode.SUCCESS) {
+            throw new IllegalStateException("cannot open a transaction: " + response);
+        }
+    }
+
+    private void joinProducerGroup(String server, String address, String user) throws Exception {
+        String name = server + " " + user + " transactional";
+        checks.put(name, 0);
+        NettyRemotingClient producer = new NettyRemotingClient(new NettyClientConfig());
+        producer.registerRPCHook(new AclClientRPCHook(new SessionCredentials(user, userPassword)));
+        producer.registerProcessor(
+                RequestCode.CHECK_TRANSACTION_STATE,
+                new ClientRemotingProcessor(null) {
+                    @Override
+                    public RemotingCommand processRequest(
+                            ChannelHandlerContext context, RemotingCommand check) {
+                        checks.merge(name, 1, Integer::sum);
+                        return null;
+                    }
+                },
+                null);
+        producer.start();
+        RemotingCommand heartbeat = request(RequestCode.HEART_BEAT, Target.NOTHING);
+        String body =
+                "{'clientID':'" + user + "','producerDataSet':[{'groupName':'" + server + "'}]}";
+        heartbeat.setBody(Target.NOTHING.fill(body).getBytes(StandardCharsets.UTF_8));
+        RemotingCommand response = producer.invokeSync(address, heartbeat, TIMEOUT_MS);
+        if (response.getCode() != ResponseCode.SUCCESS) {
+            throw new IllegalStateException("cannot join a producer group: " + response);
+        }
+    }
+
+    private void joinAsGrpcProducer(String address) throws Exception {
+        checks.put("grpc mixture transactional", 0);
+        checks.put("grpc mixture payments", 0);
+        ClientCall<TelemetryCommand, TelemetryCommand> call =
+                ManagedChannelBuilder.forTarget(address)
+                        .usePlaintext()
+                        .build()
+                        .newCall(MessagingServiceGrpc.getTelemetryMethod(), CallOptions.DEFAULT);
+        call.start(
+                new ClientCall.Listener<TelemetryCommand>() {
+                    @Override
+                    public void onMessage(TelemetryCommand command) {
+                        String topic =
+                                command.getRecoverOrphanedTransactionCommand()
+                                        .getMessage()
+                                        .getTopic()
+                                        .getName();
+                        checks.computeIfPresent(
+                                "grpc mixture " + topic, (name, count) -> count + 1);
+                    }
+                },
+                headers("mixture"));
+        call.request(Integer.MAX_VALUE);
+        TelemetryCommand.Builder command = TelemetryCommand.newBuilder();
+        command.getSettingsBuilder()
+                .setClientType(ClientType.PRODUCER)
+                .getPublishingBuilder()
+                .addTopicsBuilder()
+                .setName("transactional");
+        call.sendMessage(command.build());
+    }
+
+    /** Waits until the entitled producers have had three checks, which go to members in turns. */
+    private void reportTransactionChecks() throws InterruptedException {
+        for (int seconds = 0; seconds < 90 && awaitsChecks(); seconds++) {
+            Thread.sleep(1000);
+        }
+        checks.forEach(
+                (name, count) ->
+                        System.out.println("check " + name + (count > 0 ? " allowed" : " denied")));
+    }
+
+    private boolean awaitsChecks() {
+        return checks.entrySet().stream()
+                .anyMatch(it -> it.getKey().endsWith("mixture transactional") && it.getValue() < 3);
     }
 
     private void sendRemotingRequests(String server, String address) throws Exception {
@@ -268,20 +387,41 @@ public final class RequestMatrix {
 
     private void sendGrpcRequests(String address) throws Exception {
         ManagedChannel channel = ManagedChannelBuilder.forTarget(address).usePlaintext().build();
+        for (long offset : new long[] {ownMessage, otherMessage}) {
+            String receipt =
+                    System.currentTimeMillis() + " 60000 0 0 rocketmq-broker 0 0 " + offset;
+            call(
+                    channel,
+                    MessagingServiceGrpc.getForwardMessageToDeadLetterQueueMethod(),
+                    headers("with-rules"),
+                    Target.OWN.fill(
+                            "{'receiptHandle':'0 " + receipt + "'," + GRPC_BODY.substring(1)),
+                    offset == ownMessage ? "with-rules OWN_MESSAGE" : "with-rules OTHER_MESSAGE");
+        }
         for (MethodDescriptor<?, ?> method :
                 MessagingServiceGrpc.getServiceDescriptor().getMethods()) {
             for (String user : USERS) {
                 for (Target target : Target.values()) {
-                    call(channel, method, headers(user), target, user + " " + target);
+                    call(
+                            channel,
+                            method,
+                            headers(user),
+                            target.fill(GRPC_BODY),
+                            user + " " + target);
                 }
             }
             if (HAS_MONITOR) {
-                call(channel, method, headers("monitor"), Target.OWN, "monitor OWN");
+                call(
+                        channel,
+                        method,
+                        headers("monitor"),
+                        Target.OWN.fill(GRPC_BODY),
+                        "monitor OWN");
             }
             Metadata claim = headers("no-rules");
             put(claim, "x-mq-authorization-ak", "admin");
-            call(channel, method, claim, Target.OWN, "no-rules AS_ADMIN");
-            call(channel, method, headers("admin"), Target.OWN, "admin OWN");
+            call(channel, method, claim, Target.OWN.fill(GRPC_BODY), "no-rules AS_ADMIN");
+            call(channel, method, headers("admin"), Target.OWN.fill(GRPC_BODY), "admin OWN");
         }
     }
 
@@ -313,13 +453,13 @@ public final class RequestMatrix {
             ManagedChannel channel,
             MethodDescriptor<Q, A> method,
             Metadata headers,
-            Target target,
+            String body,
             String label)
             throws Exception {
         MethodDescriptor.PrototypeMarshaller<Q> marshaller =
                 (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
         Message.Builder request = ((Message) marshaller.getMessagePrototype()).newBuilderForType();
-        JsonFormat.parser().ignoringUnknownFields().merge(target.fill(GRPC_BODY), request);
+        JsonFormat.parser().ignoringUnknownFields().merge(body, request);
         CompletableFuture<String> response = new CompletableFuture<>();
         ClientCall<Q, A> call =
                 channel.newCall(

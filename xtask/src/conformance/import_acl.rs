@@ -154,7 +154,16 @@ fn run_rmq_import(rmq: &Path, work_dir: &Path, broker_home: &Path, files: &[&str
 /// Renders the values, mounts the Secrets as the kubelet would, and runs the init container's script.
 fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()> {
     let mut render = Command::new(rmq);
-    render.args(["render", "-q", "-f", "values.yaml", "-o", "json", "--set", &format!("version={version}")]);
+    render.args([
+        "render",
+        "-q",
+        "-f",
+        "values.yaml",
+        "-o",
+        "json",
+        "--set",
+        &format!("version={version},acl.sync=create"),
+    ]);
     render.args(["--set", "mode=standalone,broker.replicas=1"]);
     let rendered: Value = serde_json::from_slice(&process::output(render.current_dir(broker_home))?)?;
     let objects = rendered["items"].as_array().context("no objects")?;

@@ -44,11 +44,11 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             fix: "set `acl.enabled: true`, without `acl.enforce: false`; see docs/security.md",
         },
         Item {
-            is_met: !has_acl || cluster.acl_sync().is_some_and(|sync| sync.mode == SyncMode::Prune),
+            is_met: !has_acl || cluster.acl_sync().is_some_and(|sync| sync.mode >= SyncMode::Managed),
             code: code::PRODUCTION_WITHOUT_PRUNE,
             field: "acl.sync",
             problem: "an ACL user that you remove from the values keeps its access",
-            fix: "list every user in `acl.users`, and set `acl.sync: prune`",
+            fix: "remove `acl.sync`, or set it to `prune`",
         },
         Item {
             is_met: cluster.tls.as_ref().is_some_and(|tls| tls.mode == Encryption::Required),

@@ -84,7 +84,7 @@ fn changed_user_verdict(is_imported: bool) -> Verdict {
 
 fn removed_user_verdict(is_imported: bool) -> Verdict {
     if is_imported {
-        removed_verdict(SyncMode::Create)
+        removed_verdict([SyncMode::Create; 2])
     } else {
         harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))
     }

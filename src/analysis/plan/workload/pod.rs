@@ -147,6 +147,11 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
     match (name, path) {
         ("certificate", []) if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
         ("secrets" | "credentials", []) if is_rendered && pair.is_acl_switched() => Verdict::Covered,
+        ("secrets", ["projected", "sources", file, "secret", "optional"])
+            if is_rendered && file.ends_with("/password") && *change.new == true =>
+        {
+            Verdict::Harmless("a broker starts without a user whose Secret is missing")
+        }
         ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => assess_credentials(pair, file, rest),
         // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {
@@ -185,8 +190,8 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
         ["secret", "name"] if file == "admin/username" => (
             Severity::Stop,
             msg!(
-                "Components can no longer authenticate if the new Secret has different credentials: brokers keep the \
-                 existing admin user"
+                "Components can no longer authenticate if the new Secret has different credentials: running brokers \
+                 know only the existing administrator"
             ),
         ),
         ["secret", "name"] if file.ends_with("/password") => (

@@ -84,7 +84,8 @@ pub(super) fn install_and_check_access(
     harness: &mut Harness,
     measured: &mut Measurements,
 ) -> Result<(Release, CertificateAuthority)> {
-    let (release, authority) = install(harness, &["-f", "examples/accounts.yaml"], measured)?;
+    let (release, authority) =
+        install(harness, &["-f", "examples/accounts.yaml", "--set", "acl.sync=create"], measured)?;
     let certificate = render_certificate(&release)?;
     topics::await_topics_created(&release)?;
     run_clients(&release, &authority, "orders-first", ORDERS_PASSWORD)?;

@@ -83,13 +83,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.faults.append(&mut old_measurements.faults);
 
     new_traffic.record_fault("the old account and the old administrator go")?;
-    runner.guide.run_steps(&["old-account", "old-administrator"])?;
+    runner.write_acl_values("rocketmq-admin-2", &["orders-2"])?;
+    runner.guide.run_steps(&["apply", "old-administrator"])?;
     new_traffic.await_acknowledgements()?;
     let late_client = client("orders", OLD_CREDENTIALS)?;
     let rejected = wait_for("refusal of the old account", TIMEOUT, || {
         Ok(send_one(&late_client)?.summary().contains("User:orders is not found").then_some(()))
     });
     Assertion::Accounts.label_error(rejected)?;
+    // The sync has deleted the user, so this only shows that the command is valid.
+    runner.guide.run_steps(&["old-account"])?;
     new_traffic.verify(measured)?;
     runner.ensure_distrusted(&release, &old_ca)?;
     harness.delete_release(&release)

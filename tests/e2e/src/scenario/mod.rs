@@ -273,6 +273,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::matrix::WHILE_FORWARDING,
     &acl::clients::SCENARIO,
     &acl::clients::THROUGHPUT,
+    &acl::reinstalled::SCENARIO,
     &acl::sync::SCENARIO,
     &acl::sync::BY_HELM,
     &acl::new_brokers::SCENARIO,

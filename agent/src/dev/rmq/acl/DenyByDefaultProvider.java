@@ -8,9 +8,12 @@ import io.netty.channel.ChannelHandlerContext;
 import org.apache.rocketmq.auth.authorization.context.DefaultAuthorizationContext;
 import org.apache.rocketmq.auth.authorization.exception.AuthorizationException;
 import org.apache.rocketmq.auth.authorization.provider.DefaultAuthorizationProvider;
+import org.apache.rocketmq.common.action.Action;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The {@code authorizationProvider} of brokers and proxies.
@@ -26,15 +29,35 @@ public final class DenyByDefaultProvider extends DefaultAuthorizationProvider {
         Checks checks =
                 new Checks(authConfig.getClusterName(), super.newContexts(channel, request));
         try {
-            return new RemotingRules(channel, request, checks).apply();
+            RemotingRules rules = new RemotingRules(channel, request, checks);
+            if (request.getCode() == RequestCode.HEART_BEAT) {
+                CheckRouter.onHeartbeat(channel, rules.producerGroups(), publisher(rules));
+            }
+            return rules.apply();
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new AuthorizationException(
+            String denial =
                     "cannot authorize request "
                             + request.getCode()
                             + ": "
-                            + e.getClass().getSimpleName(),
-                    e);
+                            + e.getClass().getSimpleName();
+            log.info("[AUTHORIZATION] {}, from {}", denial, channel.channel().remoteAddress());
+            throw new AuthorizationException(denial, e);
         }
+    }
+
+    /** Returns the test whether a request's user may publish to a topic at the time of the test. */
+    private Predicate<String> publisher(RemotingRules rules) {
+        return topic -> {
+            Checks checks = new Checks(authConfig.getClusterName(), null);
+            checks.topic(topic, Action.PUB);
+            rules.identifyCaller(checks);
+            try {
+                authorize(checks.list().get(0)).join();
+                return true;
+            } catch (RuntimeException denied) {
+                return false;
+            }
+        };
     }
 
     @Override

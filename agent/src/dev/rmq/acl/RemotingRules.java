@@ -21,7 +21,9 @@ import org.apache.rocketmq.remoting.protocol.body.CheckClientRequestBody;
 import org.apache.rocketmq.remoting.protocol.body.QueryAssignmentRequestBody;
 import org.apache.rocketmq.remoting.protocol.heartbeat.HeartbeatData;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The checks that RocketMQ omits for one request of the remoting protocol. */
 final class RemotingRules {
@@ -53,9 +55,20 @@ final class RemotingRules {
             checks.acceptListForGet();
         }
         if (checks.hasAdditions()) {
-            identify(field("AccessKey"), peer());
+            identifyCaller(checks);
         }
         return checks.list();
+    }
+
+    /** Returns the producer groups of a heartbeat. */
+    Set<String> producerGroups() {
+        Set<String> groups = new HashSet<>();
+        body(HeartbeatData.class).getProducerDataSet().forEach(it -> groups.add(it.getGroupName()));
+        return groups;
+    }
+
+    void identifyCaller(Checks unassigned) {
+        identify(unassigned, field("AccessKey"), peer());
     }
 
     private void addClientChecks() throws ReflectiveOperationException {
@@ -175,7 +188,7 @@ final class RemotingRules {
     private boolean needsNoPermission() {
         switch (request.getCode()) {
             case RequestCode.HEART_BEAT:
-                return !body(HeartbeatData.class).getProducerDataSet().isEmpty();
+                return !producerGroups().isEmpty();
             case RequestCode.UNREGISTER_CLIENT:
                 return StringUtils.isNotBlank(field("producerGroup"));
             default:
@@ -210,9 +223,23 @@ final class RemotingRules {
         MessageExt message = store.at(Long.parseLong(field("offset")));
         checks.read(message == null ? null : message.getTopic());
         if (field(FORWARDED_USER) != null) {
-            identify(field(FORWARDED_USER), field(FORWARDED_PEER));
+            identify(checks, field(FORWARDED_USER), field(FORWARDED_PEER));
             checks.administrator();
+        } else if ("-1".equals(field("delayLevel")) && "0".equals(field("maxReconsumeTimes"))) {
+            // A gRPC client's dead letter, which a proxy sends as the administrator. The proxy has
+            // checked the topic in the request, but not the offset in the client's receipt.
+            Validate.isTrue(message != null && isFrom(message, field("originTopic")));
         }
+    }
+
+    /** The old name of a POP retry topic can be that of another group's remoting retries. */
+    private boolean isFrom(MessageExt message, String topic) {
+        String stored = message.getTopic();
+        String retried = message.getProperty(MessageConst.PROPERTY_RETRY_TOPIC);
+        boolean isForeign =
+                NamespaceUtil.isRetryTopic(stored) && retried != null && !stored.endsWith(retried);
+        return stored.equals(topic) && !isForeign
+                || stored.equals(MixAll.getRetryTopic(field("group")));
     }
 
     /** A commit writes to the topic that the stored message names, whatever the request says. */
@@ -230,8 +257,8 @@ final class RemotingRules {
         }
     }
 
-    private void identify(String user, String peer) {
-        checks.identify(
+    private void identify(Checks unassigned, String user, String peer) {
+        unassigned.identify(
                 user, peer, channel.channel().id().asLongText(), String.valueOf(request.getCode()));
     }
 

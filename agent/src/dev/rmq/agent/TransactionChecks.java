@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicReference;
  * Lets a proxy pass on the transaction checks of a broker that advertises a host name.
  *
  * <p>The proxy looks up the check's sender by IP address, in a table of advertised addresses. It
- * drops the check if that fails, and the broker discards the transaction after 15 checks.
+ * drops the check if that fails, so the transaction stays open.
+ *
+ * <p>A gRPC producer's group is named after its topic. It gets no check of another topic, whose
+ * remoting producers happen to have that group.
  */
 final class TransactionChecks implements InvocationHandler {
     private final Object stock;
@@ -37,10 +40,21 @@ final class TransactionChecks implements InvocationHandler {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         Map<?, ?> table = (Map<?, ?>) brokers.get();
-        if (method.getName().equals("addTransactionDataByBrokerAddr") && table != null) {
-            arguments[1] = advertisedAs((String) arguments[1], table.keySet());
+        if (method.getName().equals("addTransactionDataByBrokerAddr")) {
+            if (isForeignCheck(arguments)) {
+                return null;
+            }
+            if (table != null) {
+                arguments[1] = advertisedAs((String) arguments[1], table.keySet());
+            }
         }
         return ProxyInternals.passOn(stock, method, arguments);
+    }
+
+    /** The arguments begin with the connection's context, the broker, the topic and the group. */
+    private static boolean isForeignCheck(Object[] arguments) throws ReflectiveOperationException {
+        Object connection = arguments[0].getClass().getMethod("getAction").invoke(arguments[0]);
+        return String.valueOf(connection).contains("Grpc") && !arguments[2].equals(arguments[3]);
     }
 
     /** Returns the advertised address that resolves to {@code IP:port}, or else that argument. */

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -24,6 +25,9 @@ import java.util.function.Predicate;
 final class Log {
     /** RocketMQ unmaps a file after this time, even if a reader has not released it. */
     private static final long FORCE_MS = 120_000;
+
+    /** A queue that fills a file between two flushes is flushed by RocketMQ every second. */
+    private static final int MAX_FLUSHES = 3;
 
     private static final int SETTLE_POLLS = 100;
     private static final long POLL_NANOS = 50_000_000;
@@ -51,6 +55,12 @@ final class Log {
     private final Object raftStore;
     private final List<Object> files;
 
+    /** The queues by topic and ID. */
+    final Map<String, Map<Integer, ?>> queues;
+
+    /** The queue entries of all messages before this position are on disk. */
+    private long queuesFlushed;
+
     Log(BrokerController broker, boolean isVersion5) {
         hasEpochs = isVersion5 && broker.getBrokerConfig().isEnableControllerMode();
         store = broker.getMessageStore();
@@ -66,6 +76,8 @@ final class Log {
             raftStore = null;
         }
         files = Reflection.call(list, "getMappedFiles");
+        Object queueStore = isVersion5 ? Reflection.call(store, "getQueueStore") : store;
+        queues = Reflection.call(queueStore, "getConsumeQueueTable");
     }
 
     static MessageExt read(MessageStore store, long position) {
@@ -154,6 +166,9 @@ final class Log {
 
     /** Deletes the first file, as RocketMQ's cleaner does. Returns false while it is being read. */
     boolean delete(Segment first) {
+        if (first.end > queuesFlushed) {
+            flushQueues();
+        }
         if (!Reflection.<Boolean>call(first.mapped, "destroy", FORCE_MS)) {
             return false;
         }
@@ -164,6 +179,24 @@ final class Log {
             Reflection.call(store.getHaService(), "truncateEpochFilePrefix", first.end - 1);
         }
         return true;
+    }
+
+    /**
+     * RocketMQ flushes quiet queues once a minute, and restores their entries from the log after a
+     * power loss. Without the log, a queue would have a gap, and later messages the wrong offsets.
+     */
+    private void flushQueues() {
+        long end = dispatched();
+        for (Map<Integer, ?> topic : queues.values()) {
+            for (Object queue : topic.values()) {
+                // Each call flushes one file, and returns true if there was nothing to flush.
+                int calls = 1;
+                while (!Reflection.<Boolean>call(queue, "flush", 0) && calls < MAX_FLUSHES) {
+                    calls++;
+                }
+            }
+        }
+        queuesFlushed = end;
     }
 
     /** Makes every file younger by the time for which the broker was stopped. */

@@ -53,10 +53,8 @@ public final class OldRetries {
         if (!isMaster()) {
             return null;
         }
-        Map<String, ?> queues =
-                Reflection.call(controller.getMessageStore(), "getConsumeQueueTable");
         Set<String> orphans = new HashSet<>();
-        for (String topic : queues.keySet()) {
+        for (String topic : log.queues.keySet()) {
             if (topic.startsWith(Readers.RETRY)
                     && !exists(topic)
                     && broker.firstPosition(topic, 0, 0) != Hold.NOTHING) {

@@ -13,6 +13,7 @@ import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.util.List;
 
 /** The agent's parts that use a broker's classes, such as the replication guard. */
 public final class BrokerParts {
@@ -120,6 +121,14 @@ public final class BrokerParts {
             }
         } catch (Exception | LinkageError e) {
             reportMissing("the ACL users of other brokers", e);
+        }
+        try {
+            List<String> account = Client.account();
+            if (!account.isEmpty()) {
+                Administrator.install(broker, account.get(0), account.get(1));
+            }
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("the administrator of the Secret", e);
         }
         try {
             if (Boolean.getBoolean(Relay.PROPERTY)) {

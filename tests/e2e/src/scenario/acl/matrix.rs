@@ -41,8 +41,7 @@ pub const WHILE_FORWARDING: Scenario = Scenario {
     run: check_while_forwarding,
 };
 
-/// The ACL sync creates the users here. In the other clusters, the broker imports them.
-const WITH_MONITOR: &str = "version=5.5.0,acl.sync=prune,acl.users[4].name=monitor,acl.users[4].secret=orders-account,acl.users[4].monitor=true";
+const WITH_MONITOR: &str = "version=5.5.0,logs.level=ERROR,acl.users[4].name=monitor,acl.users[4].secret=orders-account,acl.users[4].monitor=true";
 
 /// The verdicts of tests/e2e/acl/RequestMatrix.java. Each entry is `SERVER USER TARGET REQUEST`.
 #[derive(Default)]
@@ -96,7 +95,8 @@ fn check_default_version(harness: &mut Harness, measured: &mut Measurements) -> 
     let mut missing = &expected() - &verdicts.allowed;
     missing.extend(verdicts.denied.into_iter().filter(|request| request.contains(" admin ")));
     Assertion::Accounts.check(missing.is_empty(), || format!("requests are not allowed: {missing:#?}"))?;
-    let stock = collect(harness, STOCK_BROKER, measured)?;
+    let stock = collect(harness, &format!("{STOCK_BROKER},acl.sync=create,logs.level=DEBUG"), measured)?;
+    ensure!(stock.allowed.contains("check broker with-rules transactional"), "no check reaches a foreign producer");
     let is_detected = stock.check_nothing_else_allowed().is_err() && stock.leaks.contains("broker no-rules OWN 26");
     ensure!(is_detected, "the matrix does not detect a broker without the provider");
     Ok(())
@@ -146,8 +146,19 @@ fn check_each_version(harness: &mut Harness, measured: &mut Measurements) -> Res
 fn collect(harness: &mut Harness, settings: &str, measured: &mut Measurements) -> Result<Verdicts> {
     let release = install(harness, "acl", settings, measured)?;
     let verdicts = send_requests(&release, release.pod_address("broker", 30011)?, settings, measured)?;
+    check_logs(&release.pod_logs("rocketmq-"), settings.contains("DEBUG"))?;
     harness.delete_release(&release)?;
     Ok(verdicts)
+}
+
+/// Every log level shows denials, and none shows a signature. At `DEBUG`, brokers log whole requests.
+fn check_logs(logs: &str, has_requests: bool) -> Result<()> {
+    let has_denial = logs.contains("Subject = User:no-rules is Deny");
+    Assertion::Accounts.check(has_denial, || "no denial is logged".to_owned())?;
+    let mut signatures = logs.lines().filter(|line| line.contains("Signature=") || line.contains("Signature ="));
+    Assertion::Coverage.check(!has_requests || signatures.clone().count() > 0, || "no request is logged".to_owned())?;
+    let leak = signatures.find(|line| !line.contains("Signature=***") && !line.contains("Signature = ***"));
+    Assertion::Accounts.check(leak.is_none(), || format!("a signature is logged: {leak:?}"))
 }
 
 fn send_requests(
@@ -169,6 +180,8 @@ fn send_requests(
     };
     let mut java = client_container::java_command(&testbed.tools, &testbed.scratch, "matrix", &config)?;
     java.arg(format!("-Dmonitor={}", settings == WITH_MONITOR));
+    // A stopping master checks no transaction.
+    java.arg(format!("-Dchecks={}", settings != "forwarding"));
     java.args(["-XX:TieredStopAtLevel=1", "-Duser.home=/tmp", "-cp"]).arg(jars.join("*"));
     java.arg(sources.join("RequestMatrix.java")).args([ADMIN_CREDENTIALS[1], ORDERS_PASSWORD]);
     java.arg(broker.to_string());

@@ -1,4 +1,4 @@
-//! Changes ACL users with `acl.sync: prune`, while their clients stay connected and another user keeps sending.
+//! Changes ACL users, while their clients stay connected and another user keeps sending.
 
 use std::time::{Duration, Instant};
 
@@ -22,7 +22,7 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "acl-sync",
-    description: "a cluster from rmq 15b44d42 switches to `acl.sync: prune`; users are then added, narrowed, given a \
+    description: "a cluster from rmq 15b44d42 gets the ACL sync; users are then added, narrowed, given a \
             new password and removed, with no restart and no failed send of another user",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::Mixture("java-grpc")],
@@ -31,7 +31,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const BY_HELM: Scenario = Scenario {
     name: "acl-sync-helm",
-    description: "like `acl-sync`, but with Helm 3 and RocketMQ 5.5.1",
+    description: "like `acl-sync`, but with Helm 3, RocketMQ 5.5.1 and `acl.sync: prune`",
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::GoProducers, Tool::Mixture("java-grpc"), Tool::Helm],
     run: |harness, measured| run(harness, measured, "5.5.1", Some(Helm::v3(&harness.testbed)?)),
     ..SCENARIO
@@ -53,7 +53,7 @@ const SYNC_PODS: &str = "rocketmq-acl-sync";
 pub(super) const CHANGE_TIMEOUT: Duration = Duration::from_mins(3);
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Applies the values with `acl.sync: prune`.
+/// Applies the values: with the default `acl.sync`, or with Helm and `prune`.
 pub(super) struct Installer {
     pub(super) release: Release,
     helm: Option<Helm>,
@@ -66,11 +66,11 @@ impl Installer {
         let orders = json!({"name": ORDERS[0], "secret": "orders-account", "rules": rules});
         let users = [&[orders], users].concat();
         let file = self.release.testbed.scratch.path("users.json").display().to_string();
-        std::fs::write(&file, json!({"acl": {"sync": "prune", "users": users}}).to_string())?;
+        std::fs::write(&file, json!({"acl": {"users": users}}).to_string())?;
         let Some(helm) = &self.helm else { return self.release.upgrade(&["-f", &file]).map(drop) };
         let mut arguments = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
         arguments.extend(self.release.render_arguments().iter().map(String::as_str));
-        arguments.extend(["-f", &file]);
+        arguments.extend(["-f", &file, "--set", "acl.sync=prune"]);
         helm.run_with_post_renderer(&arguments).map(drop)
     }
 }
@@ -93,7 +93,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, version: &str, helm: 
     }
     await_cluster_ready(&old, measured)?;
     topics::await_topics_created(&old)?;
-    Assertion::Accounts.label_error(switch_to_prune(installer))?;
+    Assertion::Accounts.label_error(add_sync(installer))?;
 
     let servers = faults::pod_restart_counts(release);
     let proxy = release.pods("proxy").first().context("no proxy")?.uid.clone();
@@ -116,6 +116,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, version: &str, helm: 
 
     Assertion::Accounts.label_error(revoke_while_down(installer, &renewed, measured))?;
     let log = release.pod_logs(SYNC_PODS);
+    ensure!(log.contains("user manual deleted") == installer.helm.is_some(), "the user made by hand:\n{log}");
     for password in [ORDERS[1], BILLING[1], RENEWED_BILLING[1], ADMIN_CREDENTIALS[1]] {
         ensure!(!log.contains(password), "the log contains a password");
     }
@@ -123,20 +124,35 @@ fn run(harness: &mut Harness, measured: &mut Measurements, version: &str, helm: 
     harness.delete_release(release)
 }
 
-/// The brokers have imported the user `orders` themselves. The sync must find nothing to write for it.
-fn switch_to_prune(installer: &Installer) -> Result<()> {
+/// The brokers have imported the user `orders` themselves. Only `prune` overwrites what was made by hand.
+fn add_sync(installer: &Installer) -> Result<()> {
     let release = &installer.release;
     faults::await_all_rollouts(release)?;
-    for command in ["createUser -u manual -p manual-pa55word", "updateAcl -s User:orders -r Topic:audit -a Sub -d Deny"]
-    {
+    for command in [
+        "createUser -u manual -p manual-pa55word",
+        "updateAcl -s User:orders -r Topic:audit -a Sub -d Deny",
+        "updateUser -u orders -p by-hand",
+    ] {
         run_in_toolbox(release, &format!("sh mqadmin {command} -c DefaultCluster"))?;
     }
     installer.apply(&[])?;
+    let is_pruning = installer.helm.is_some();
+    if !is_pruning {
+        await_log(release, "User orders keeps a password that differs from its Secret", CHANGE_TIMEOUT)?;
+        ensure!(release.pods("acl-sync").iter().all(|pod| !pod.snapshot().is_ready), "the difference is not visible");
+        wait_for("new brokers", 3 * CHANGE_TIMEOUT, || {
+            Ok((release.pod_logs(BROKER_GROUP).matches("the broker keeps messages").count() >= 3).then_some(()))
+        })?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        run_in_toolbox(release, &format!("sh mqadmin updateUser -c DefaultCluster -u orders -p {}", ORDERS[1]))?;
+    }
     faults::await_all_rollouts(release)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let log = release.pod_logs(SYNC_PODS);
-    ensure!(log.contains("user manual deleted") && log.contains("orders keeps a Deny rule on Topic:audit"), "{log}");
-    ensure!(!log.contains("of orders") && !log.contains("orders created"), "an unchanged user was written:\n{log}");
+    ensure!(log.contains("orders keeps a Deny rule on Topic:audit") && !log.contains("orders created"), "{log}");
+    for change in ["user manual deleted", "password of orders changed"] {
+        ensure!(log.contains(change) == is_pruning, "{change}:\n{log}");
+    }
     Ok(())
 }
 
@@ -277,7 +293,7 @@ fn await_access(
     Ok(())
 }
 
-fn await_log(release: &Release, text: &str, timeout: Duration) -> Result<()> {
+pub(super) fn await_log(release: &Release, text: &str, timeout: Duration) -> Result<()> {
     wait_for(&format!("`{text}` in the sync's log"), timeout, || {
         Ok(release.pod_logs(SYNC_PODS).contains(text).then_some(()))
     })

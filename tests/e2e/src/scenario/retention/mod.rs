@@ -92,6 +92,7 @@ struct Run<'a> {
     release: &'a Release,
     traffic: Traffic<'a>,
     stores: Vec<PathBuf>,
+    pending: Pending,
     /// The IDs that the stopping group has received.
     received: BTreeSet<String>,
 }
@@ -115,7 +116,6 @@ fn run(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result
         pending::ensure_separate_retries(&release)?;
     }
     let mut run = Run::start(&release, stores.clone())?;
-    let pending = Pending::plant(&release)?;
     run.turn_over(measured)?;
     run.outrun_replica()?;
     run.stop_group(prometheus.as_ref(), measured)?;
@@ -131,7 +131,7 @@ fn run(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result
         run.lose_agent(prometheus, measured)?;
     }
     run.verify_steady_group(measured)?;
-    pending.verify(&release)?;
+    run.pending.verify(&release)?;
     if replicas > 1 {
         ensure_equal_offsets(&release, BROKER_GROUP)?;
     }
@@ -164,7 +164,7 @@ impl<'a> Run<'a> {
             traffic.driver().start_consuming(TOPIC, group)?;
         }
         traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, MESSAGE_BYTES)?;
-        Ok(Self { release, traffic, stores, received: BTreeSet::new() })
+        Ok(Self { release, traffic, stores, pending: Pending::plant(release)?, received: BTreeSet::new() })
     }
 
     fn sent(&self) -> Result<ProducerStats> {
@@ -269,6 +269,7 @@ impl<'a> Run<'a> {
 
     fn fail_over(&self) -> Result<()> {
         if self.release.has_elections() {
+            self.pending.await_checkpoint();
             faults::kill_master(self.release, BROKER_GROUP)?.allow_restart();
             faults::await_healthy(self.release, BROKER_GROUP, self.stores.len())?;
         }
@@ -276,6 +277,7 @@ impl<'a> Run<'a> {
     }
 
     fn stop_for_a_month(&self) -> Result<()> {
+        self.pending.await_checkpoint();
         let brokers = self.release.pods("broker");
         brokers.iter().try_for_each(|pod| pod.keep_down())?;
         self.stores.iter().try_for_each(|store| backdate(store, LONG_STOP))?;
@@ -318,7 +320,10 @@ impl<'a> Run<'a> {
         guide.ensure_refused("docs/retention.md", "release", &[("billing", "biling")], "has no offset")?;
         guide.ensure_refused("docs/retention.md", "release", &[("billing", STEADY)], "still reads")?;
         // The group counts as running for a minute after its last request.
-        wait_for("release", TIMEOUT, || Ok(guide.run_steps(&["release"]).ok()))?;
+        wait_for("release", TIMEOUT, || {
+            std::thread::sleep(Duration::from_secs(5));
+            Ok(guide.run_steps(&["release"]).ok())
+        })?;
         self.await_resumption("the release", measured)?;
         self.fail_over()?;
         self.await_written(VOLUME_MIB, TIMEOUT)
@@ -362,6 +367,8 @@ impl<'a> Run<'a> {
                 arguments.retain(|argument| !argument.as_str().is_some_and(|it| it.starts_with("-javaagent")));
             }
         }
+        // RocketMQ first looks at its disk after a minute, in which this traffic would fill the whole volume.
+        self.traffic.driver().stop_producing(TOPIC)?;
         roll_out(&objects)?;
         let log = self.stores[0].join("commitlog");
         backdate(&log, LONG_STOP)?;
@@ -377,6 +384,7 @@ impl<'a> Run<'a> {
 
         roll_out(&self.release.objects)?;
         faults::await_all_rollouts(self.release)?;
+        self.traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, MESSAGE_BYTES)?;
         self.await_resumption("the agent's return", measured)?;
         Ok(fs::remove_file(self.stores[0].join("filler"))?)
     }

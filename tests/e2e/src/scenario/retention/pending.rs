@@ -78,6 +78,13 @@ impl Pending {
         Ok(Self { timers_due: has_timers.then(|| Instant::now() + TIMER_DELAY) })
     }
 
+    /// A crash repeats the timers that were delivered since the last checkpoint, which would hide a repeated copy.
+    pub fn await_checkpoint(&self) {
+        if let Some(due) = self.timers_due.filter(|due| *due < Instant::now() + Duration::from_secs(10)) {
+            std::thread::sleep((due + Duration::from_secs(30)).saturating_duration_since(Instant::now()));
+        }
+    }
+
     pub fn verify(&self, release: &Release) -> Result<()> {
         let letters = mqadmin(release, &format!("printMsg -t {DEAD_LETTER_TOPIC}"))?;
         let missing: Vec<_> = (0..COUNT).filter(|number| !letters.contains(&format!("letter-{number}."))).collect();

@@ -30,7 +30,7 @@ pub const SCENARIO: Scenario = Scenario {
     tools: &[ROCKETMQ_5],
     run: |harness, measured| {
         harness.delete_shared_cluster()?;
-        let mut modes = ["standalone", "controller", "replicated", "dledger"].into_iter();
+        let mut modes = ["controller", "dledger", "replicated", "standalone"].into_iter();
         modes.try_for_each(|mode| run(harness, mode, measured).context(mode))
     },
 };

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -60,12 +61,14 @@ public final class Client implements Transport {
 
     /** Returns a client with the Pod's ACL user, which uses TLS if the variable TLS is set. */
     public static Client forPod() throws IOException, GeneralSecurityException {
-        Signer signer = null;
-        if (Files.isReadable(ACCOUNT)) {
-            List<String> lines = Files.readAllLines(ACCOUNT);
-            signer = new Signer(lines.get(0), lines.get(1));
-        }
+        List<String> account = account();
+        Signer signer = account.isEmpty() ? null : new Signer(account.get(0), account.get(1));
         return new Client(!System.getenv().getOrDefault("TLS", "").isEmpty(), signer);
+    }
+
+    /** Returns the administrator's name and password when the Pod started. Empty without ACL. */
+    public static List<String> account() throws IOException {
+        return Files.isReadable(ACCOUNT) ? Files.readAllLines(ACCOUNT) : Collections.emptyList();
     }
 
     /** Creates a thread that does not keep the JVM running. */

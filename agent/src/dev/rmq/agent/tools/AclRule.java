@@ -18,6 +18,12 @@ final class AclRule {
 
     static final String CUSTOM = "Custom";
 
+    /** Marks a user of the values. RocketMQ's users have no spare field. */
+    static final AclRule DECLARED = mark("Topic:RMQ_SYS_DECLARED_USER");
+
+    /** Marks a user whose password has once been that of its Secret. */
+    static final AclRule DECLARED_PASSWORD = mark("Topic:RMQ_SYS_DECLARED_PASSWORD");
+
     final String policy;
     final String resource;
     final Set<String> actions;
@@ -41,6 +47,15 @@ final class AclRule {
     static AclRule denyAll(String resource) {
         return new AclRule(
                 DEFAULT, resource, Collections.singleton("All"), true, Collections.emptyList());
+    }
+
+    private static AclRule mark(String resource) {
+        return new AclRule(
+                CUSTOM, resource, Collections.singleton("All"), true, Collections.emptyList());
+    }
+
+    boolean isIn(List<AclRule> rules) {
+        return rules.stream().anyMatch(this::isSameAs);
     }
 
     /** Parses the ACL of one user, as a broker lists it. */

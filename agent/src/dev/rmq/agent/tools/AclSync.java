@@ -3,6 +3,8 @@ package dev.rmq.agent.tools;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.rmq.agent.remoting.Client;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -113,6 +115,7 @@ final class AclSync {
             declared = null;
             problems.add(failure.getMessage());
         }
+        checkAdministrator(problems);
         Set<String> lines = new TreeSet<>();
         for (BrokerWatch broker : brokers) {
             problems.addAll(broker.problems);
@@ -125,6 +128,26 @@ final class AclSync {
         lines.stream().filter(line -> !logged.contains(line)).forEach(context.out::println);
         logged = lines;
         return problems;
+    }
+
+    /** Every Pod keeps the administrator with which it started, and a new one would be rejected. */
+    private void checkAdministrator(List<String> problems) {
+        String change = "has changed";
+        try {
+            List<String> current = new ArrayList<>();
+            for (String key : new String[] {"username", "password"}) {
+                current.add(DeclaredUsers.readSecret(secrets.resolve("ADMIN").resolve(key)));
+            }
+            if (current.equals(Client.account())) {
+                return;
+            }
+        } catch (IOException e) {
+            change = "is missing";
+        }
+        problems.add(
+                "The administrator's Secret "
+                        + change
+                        + ", so a new Pod will not work. Restore it: see docs/guides/renew.md.");
     }
 
     /** The first line is the time. Each further line is a problem. */

@@ -4,6 +4,7 @@ import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
 import dev.rmq.agent.remoting.Response;
+import dev.rmq.agent.tools.DeclaredUsers.Mode;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,13 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Makes the ACL users of one broker match the declared ones. RocketMQ does not replicate them. */
 final class BrokerUsers {
     /** What differs from the values on purpose. */
     final List<String> notes = new ArrayList<>();
 
-    /** The writes that the broker rejected. */
+    /** The writes that the broker rejected, or that need a decision. */
     final List<String> problems = new ArrayList<>();
 
     private final Context context;
@@ -38,17 +40,44 @@ final class BrokerUsers {
         for (Json acl : list(RequestCode.AUTH_LIST_ACL)) {
             rules.put(acl.get("subject").text(""), AclRule.parse(acl));
         }
+        Function<String, List<AclRule>> rulesOf =
+                name -> rules.getOrDefault("User:" + name, Collections.emptyList());
         for (Map.Entry<String, Json> user : users.entrySet()) {
-            if (!declared.rules.containsKey(user.getKey())) {
-                handleUnlisted(user.getKey(), user.getValue(), declared.prunes);
+            String name = user.getKey();
+            if (!declared.rules.containsKey(name)) {
+                boolean wasDeclared = AclRule.DECLARED.isIn(rulesOf.apply(name));
+                handleUnlisted(name, user.getValue(), declared.mode, wasDeclared);
             }
         }
-        for (Map.Entry<String, List<AclRule>> user : declared.rules.entrySet()) {
-            String name = user.getKey();
-            if (syncAccount(name, declared.passwords.get(name), users.get(name))) {
-                List<AclRule> stored = rules.getOrDefault("User:" + name, Collections.emptyList());
-                syncRules(name, new RuleChanges(user.getValue(), stored));
+        for (String name : declared.rules.keySet()) {
+            syncUser(declared, name, users.get(name), rulesOf.apply(name));
+        }
+    }
+
+    /** {@code stored} is null if the broker lacks the user. */
+    private void syncUser(DeclaredUsers declared, String name, Json stored, List<AclRule> rules) {
+        String password = declared.passwords.get(name);
+        boolean isFromSecret = AclRule.DECLARED_PASSWORD.isIn(rules);
+        if (!isFromSecret
+                && declared.mode == Mode.MANAGED
+                && password != null
+                && stored != null
+                && isOrdinary(stored)
+                && !stored.get("password").text("").equals(password)) {
+            problems.add(
+                    "User "
+                            + name
+                            + " keeps a password that differs from its Secret. Put that password"
+                            + " into the Secret, or run `mqadmin deleteUser` to apply the Secret.");
+            password = null;
+        }
+        if (syncAccount(name, password, stored)) {
+            List<AclRule> wanted = new ArrayList<>(declared.rules.get(name));
+            wanted.add(AclRule.DECLARED);
+            if (isFromSecret || password != null) {
+                wanted.add(AclRule.DECLARED_PASSWORD);
             }
+            syncRules(name, new RuleChanges(wanted, rules));
         }
     }
 
@@ -66,14 +95,14 @@ final class BrokerUsers {
         return user.get("userType").text("Normal").equals("Normal");
     }
 
-    private void handleUnlisted(String name, Json user, boolean prunes) {
+    private void handleUnlisted(String name, Json user, Mode mode, boolean wasDeclared) {
         if (!isOrdinary(user)) {
             notes.add(name + " is a super user, which the sync never changes");
-        } else if (prunes) {
+        } else if (mode == Mode.PRUNE || mode == Mode.MANAGED && wasDeclared) {
             Request request = new Request(RequestCode.AUTH_DELETE_USER).with("username", name);
             write(request, "user " + name + " deleted");
         } else {
-            notes.add(name + " is not in the values, and keeps its access without `prune`");
+            notes.add(name + " is not in the values, and keeps its access");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rmq.agent.tools;
 
+import static java.util.Locale.ROOT;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,14 +17,20 @@ import java.util.regex.Pattern;
 /**
  * The ACL users in the values, with the passwords in their Secrets.
  *
- * <p>The file starts with {@code sync update} or {@code sync prune}. Every other line is {@code
- * user NAME SECRET RESOURCE=ACTION,ACTION ...}.
+ * <p>The file starts with {@code sync MODE}. Every other line is {@code user NAME SECRET
+ * RESOURCE=ACTION,ACTION ...}.
  */
 final class DeclaredUsers {
-    /** Printable ASCII without quotes and backslashes, as in the brokers' init container. */
-    private static final Pattern PASSWORD = Pattern.compile("[!-~&&[^\"\\\\]]{1,64}");
+    private static final Pattern PASSWORD = Pattern.compile("[ -~]+");
 
-    final boolean prunes;
+    /** The value of {@code acl.sync}. */
+    enum Mode {
+        UPDATE,
+        MANAGED,
+        PRUNE
+    }
+
+    final Mode mode;
     final Map<String, List<AclRule>> rules = new TreeMap<>();
 
     /** A user is absent if its Secret is missing or invalid. */
@@ -38,10 +46,11 @@ final class DeclaredUsers {
         } catch (IOException e) {
             throw new Failure("Cannot read " + file + ", so no user is changed.");
         }
-        prunes = lines.indexOf("sync prune") == 0;
-        if (!prunes && lines.indexOf("sync update") != 0) {
-            throw malformed(file);
-        }
+        mode =
+                Arrays.stream(Mode.values())
+                        .filter(it -> lines.indexOf("sync " + it.name().toLowerCase(ROOT)) == 0)
+                        .findAny()
+                        .orElseThrow(() -> malformed(file));
         for (String line : lines.subList(1, lines.size())) {
             List<String> words = Arrays.asList(line.split(" "));
             if (words.size() < 3 || !words.get(0).equals("user")) {
@@ -83,21 +92,21 @@ final class DeclaredUsers {
     private void readPassword(String user, String secret, Path secrets) {
         String problem = "User " + user + " gets no password: Secret " + secret;
         try {
-            byte[] bytes = Files.readAllBytes(secrets.resolve(secret).resolve("password"));
-            // The init container also ignores the line ends that `echo` or an editor adds.
-            String password =
-                    new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\n+\\z", "");
+            String password = readSecret(secrets.resolve(secret).resolve("password"));
             if (PASSWORD.matcher(password).matches()) {
                 passwords.put(user, password);
             } else {
-                problems.add(
-                        problem
-                                + " needs a password of 1 to 64 ASCII characters, without spaces,"
-                                + " quotes or backslashes.");
+                problems.add(problem + " needs a password of printable ASCII characters.");
             }
         } catch (IOException e) {
             problems.add(problem + " does not exist, or has no key `password`.");
         }
+    }
+
+    /** The init container also ignores the line ends that {@code echo} or an editor adds. */
+    static String readSecret(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
+                .replaceFirst("\n+\\z", "");
     }
 
     boolean isSameAs(DeclaredUsers other) {

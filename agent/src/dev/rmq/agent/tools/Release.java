@@ -41,7 +41,7 @@ final class Release {
                     throw new Failure(
                             String.format(
                                     "Consumer group %s still reads topic %s on %s. Stop its"
-                                        + " consumers and wait a minute, or reset its offsets.",
+                                            + " consumers and wait a minute, or reset its offsets.",
                                     group, topic, name));
                 }
                 if (result.get("isKnown").isTrue()) {

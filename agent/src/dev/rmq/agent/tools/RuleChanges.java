@@ -1,6 +1,7 @@
 package dev.rmq.agent.tools;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,14 @@ import java.util.TreeSet;
 final class RuleChanges {
     /** An entry needs an action. No request asks for this one. */
     private static final Set<String> NO_ACTION = Collections.singleton("Unknown");
+
+    /** The Deny rules that a broker's import or the sync writes. */
+    private static final List<AclRule> OWN_DENIALS =
+            Arrays.asList(
+                    AclRule.denyAll("Topic:*"),
+                    AclRule.denyAll("Group:*"),
+                    AclRule.DECLARED,
+                    AclRule.DECLARED_PASSWORD);
 
     final List<AclRule> deletions = new ArrayList<>();
     final List<AclRule> updates = new ArrayList<>();
@@ -44,10 +53,7 @@ final class RuleChanges {
     private void replace(List<AclRule> entries, AclRule declared) {
         AclRule first = entries.get(0);
         AclRule wanted = declared;
-        boolean isImported =
-                first.isSameAs(AclRule.denyAll("Topic:*"))
-                        || first.isSameAs(AclRule.denyAll("Group:*"));
-        if (first.isDeny && !isImported) {
+        if (first.isDeny && !first.isIn(OWN_DENIALS)) {
             kept.add("a Deny rule on " + first.resource);
             wanted = first;
         } else if (!first.sourceIps.isEmpty()) {

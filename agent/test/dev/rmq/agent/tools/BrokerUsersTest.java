@@ -12,6 +12,7 @@ import org.junit.rules.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,63 @@ public class BrokerUsersTest {
     private static final String BROKER = "broker:10911";
 
     @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+    private List<String> problems;
+
+    /** Bit 0 of a user's number is the mark of a declared user, bit 1 that of its password. */
+    @Test
+    public void eachModeChangesOnlyWhatItOwns() throws IOException {
+        for (String mode : Arrays.asList("update", "managed", "prune")) {
+            for (int marks = 0; marks < 4; marks++) {
+                List<AclRule> stored = new ArrayList<>();
+                if ((marks & 1) != 0) {
+                    stored.add(AclRule.DECLARED);
+                }
+                if ((marks & 2) != 0) {
+                    stored.add(AclRule.DECLARED_PASSWORD);
+                }
+                String label = mode + " " + marks;
+                boolean isManaged = mode.equals("managed");
+
+                FakeCluster removed = sync(stored, "sync " + mode);
+                assertEquals(
+                        label,
+                        mode.equals("prune") || isManaged && (marks & 1) != 0 ? 1 : 0,
+                        removed.requests(RequestCode.AUTH_DELETE_USER).size());
+
+                FakeCluster listed = sync(stored, "sync " + mode, "user shop secret");
+                boolean isKept = isManaged && marks < 2;
+                assertEquals(
+                        label,
+                        isKept ? 0 : 1,
+                        listed.requests(RequestCode.AUTH_UPDATE_USER).size());
+                assertEquals(label, isKept ? 1 : 0, problems.size());
+                String written = listed.requests(RequestCode.AUTH_UPDATE_ACL).toString();
+                assertEquals(label, (marks & 1) == 0, written.contains("DECLARED_USER"));
+                assertEquals(label, !isKept && marks < 2, written.contains("DECLARED_PASSWORD"));
+            }
+        }
+    }
+
+    /** The broker's user `shop` has another password than the Secret. */
+    private FakeCluster sync(List<AclRule> stored, String... lines) throws IOException {
+        FakeCluster cluster = new FakeCluster();
+        cluster.respond(
+                BROKER, RequestCode.AUTH_LIST_USER, "[{\"username\":\"shop\",\"password\":\"a\"}]");
+        cluster.respond(
+                BROKER, RequestCode.AUTH_LIST_ACL, "[" + AclRule.toJson("User:shop", stored) + "]");
+        cluster.respond(BROKER, RequestCode.AUTH_UPDATE_ACL, "");
+        cluster.respond(BROKER, RequestCode.AUTH_UPDATE_USER, "");
+        cluster.respond(BROKER, RequestCode.AUTH_DELETE_USER, "");
+        Path secret = Files.createDirectory(folder.newFolder().toPath().resolve("secret"));
+        Files.write(secret.resolve("password"), Collections.singleton("b \"c\""));
+        Path file = Files.write(folder.newFile().toPath(), Arrays.asList(lines));
+
+        BrokerUsers users = new BrokerUsers(cluster.context(), BROKER);
+        users.sync(new DeclaredUsers(file, secret.getParent()));
+        problems = users.problems;
+        return cluster;
+    }
 
     @Test
     public void aMissingSecretBlocksNoRevocationAndCreatesNoUser() throws IOException {
