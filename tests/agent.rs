@@ -109,7 +109,7 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
     // The base64 text of the JAR is wrapped, so no line is very long.
     assert!(object.text.lines().all(|line| line.len() < 160));
     // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
-    assert!(config_map.to_string().len() < 230_000);
+    assert!(config_map.to_string().len() < 252 * 1024);
 }
 
 #[test]

@@ -72,7 +72,7 @@ pub(super) fn read(
     };
     for parsed in Parser::new_from_str_with_options(&input, options) {
         let (parsed, span) = parsed.map_err(|error| error::from_scan_error(&error, text, input_start))?;
-        if matches!(parsed, Parsed::DocumentEnd) {
+        if matches!(parsed, Parsed::DocumentEnd { .. }) {
             break;
         }
         if let Some(spanned) = converter.convert_event(parsed, &span)? {
@@ -108,8 +108,8 @@ impl<'a> EventConverter<'a> {
         let range = span.byte_range().unwrap_or(self.previous_end..self.previous_end);
         // Anchor ID 0 means that the event defines no anchor.
         let (event, range, anchor, tag, is_flow) = match parsed {
-            Parsed::Scalar(text, style, anchor, tag) => {
-                let is_plain = style == ScalarStyle::Plain;
+            Parsed::Scalar { value: text, style, anchor_id: anchor, tag, .. } => {
+                let is_plain = matches!(style, ScalarStyle::Plain { .. });
                 let untrimmed_end = range.end;
                 let range = self.scalar_range(range, style);
                 let text = self.restore_line_breaks(text, range.start..untrimmed_end)?;
@@ -118,21 +118,21 @@ impl<'a> EventConverter<'a> {
                 self.check_root_scalar(&range, style)?;
                 (Event::Scalar { text, is_plain }, range, anchor, tag, false)
             }
-            Parsed::SequenceStart(style, anchor, tag) => {
+            Parsed::SequenceStart { style, anchor_id: anchor, tag, .. } => {
                 let range = self.sequence_range(range, style);
                 let is_flow = self.open_collection(style);
                 (Event::SequenceStart, range, anchor, tag, is_flow)
             }
-            Parsed::MappingStart(style, anchor, tag) => {
+            Parsed::MappingStart { style, anchor_id: anchor, tag, .. } => {
                 let is_flow = self.open_collection(style);
                 (Event::MappingStart, range, anchor, tag, is_flow)
             }
-            Parsed::SequenceEnd | Parsed::MappingEnd => {
+            Parsed::SequenceEnd { .. } | Parsed::MappingEnd { .. } => {
                 let is_flow = self.flow_stack.pop().unwrap_or(false);
                 (Event::End, range, 0, None, is_flow)
             }
-            Parsed::Alias(anchor) => (Event::Alias(anchor), range, 0, None, false),
-            Parsed::Anchor(_, name) => {
+            Parsed::Alias { anchor_id: anchor, .. } => (Event::Alias(anchor), range, 0, None, false),
+            Parsed::Anchor { name, .. } => {
                 self.check_anchor(&range, &name)?;
                 return Ok(None);
             }
@@ -282,7 +282,7 @@ fn find_first_dash(preceding_text: &str) -> Option<usize> {
 }
 
 fn is_block_scalar(style: ScalarStyle) -> bool {
-    matches!(style, ScalarStyle::Literal | ScalarStyle::Folded)
+    matches!(style, ScalarStyle::Literal { .. } | ScalarStyle::Folded { .. })
 }
 
 /// Returns the offset of the `|` or `>` indicator in the text before a block scalar's content.

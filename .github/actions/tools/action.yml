@@ -13,11 +13,14 @@ runs:
     with:
       go-version-file: tests/tools/kubernetes/go.mod
       cache: false
-  - name: Install micromamba
+  - name: Install micromamba, Node.js, Python, the JDK and Maven
     shell: bash
     run: |
-      "$CONDA/bin/conda" create -y -p "$RUNNER_TEMP/tools" --override-channels -c conda-forge micromamba
-      sudo ln -s "$RUNNER_TEMP/tools/bin/micromamba" /usr/local/bin/
+      tools=$RUNNER_TEMP/tools
+      "$CONDA/bin/conda" create -y -p "$tools" --override-channels -c conda-forge micromamba nodejs=26 python=3.15 openjdk=25
+      mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$tools"
+      printf '%s\n' "$tools/bin" "$tools/lib/jvm/bin" "$tools/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
+      echo "JAVA_HOME=$tools/lib/jvm" >> "$GITHUB_ENV"
   - name: Make room for the builds
     shell: bash
     run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet && df -h .

@@ -45,19 +45,19 @@ impl TreeBuilder {
     /// Adds a parser event to the tree. Returns false if the event starts a second document, which is not read.
     fn handle_event(&mut self, event: Event<'_>, location: FileLine) -> bool {
         match event {
-            Event::Scalar(..) | Event::SequenceStart(..) | Event::MappingStart(..) if self.root.is_some() => {
+            Event::Scalar { .. } | Event::SequenceStart { .. } | Event::MappingStart { .. } if self.root.is_some() => {
                 return false;
             }
-            Event::Scalar(text, style, anchor, tag) => {
-                self.add(anchor, location, resolve_scalar(&text, style, tag.as_deref()));
+            Event::Scalar { value, style, anchor_id, tag, .. } => {
+                self.add(anchor_id, location, resolve_scalar(&value, style, tag.as_deref()));
             }
-            Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
-                self.open_collections.push((anchor, location, Vec::new()));
+            Event::SequenceStart { anchor_id, .. } | Event::MappingStart { anchor_id, .. } => {
+                self.open_collections.push((anchor_id, location, Vec::new()));
             }
-            Event::SequenceEnd => self.close_collection(Content::List),
-            Event::MappingEnd => self.close_collection(build_mapping),
-            Event::Alias(anchor) => {
-                let content = self.anchors.get(&anchor).map_or(Content::Opaque, |item| item.content.clone());
+            Event::SequenceEnd { .. } => self.close_collection(Content::List),
+            Event::MappingEnd { .. } => self.close_collection(build_mapping),
+            Event::Alias { anchor_id, .. } => {
+                let content = self.anchors.get(&anchor_id).map_or(Content::Opaque, |item| item.content.clone());
                 self.add(NO_ANCHOR, location, content);
             }
             // The other events, such as the start and end of the document, add no node.
@@ -89,7 +89,7 @@ impl TreeBuilder {
 /// Classifies a scalar by its YAML tag, or by its quoting if it has no tag. An unknown tag makes it opaque.
 fn resolve_scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     let Some((handle, suffix)) = tag.map(Tag::parts) else {
-        return if style == ScalarStyle::Plain { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
+        return if matches!(style, ScalarStyle::Plain { .. }) { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
     };
     match format!("{handle}{suffix}").strip_prefix("tag:yaml.org,2002:") {
         Some("str") => Content::Quoted(text.to_owned()),

@@ -1,6 +1,6 @@
 module rmq.test/argo-cd
 
-go 1.24.6
+go 1.27.0
 
 tool github.com/argoproj/argo-cd/v2/cmd
 

@@ -1,6 +1,6 @@
 module rmq.test/go-oracle
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/miekg/dns v1.1.73

@@ -50,7 +50,7 @@ fn run(args: &[&str]) -> Result<()> {
     }
     for program in ["java", "javac", "mvn"] {
         let is_available = process::is_available(program);
-        ensure!(is_available, "`{program}` is not on the PATH: install JDK 17 or later, and Maven");
+        ensure!(is_available, "`{program}` is not on the PATH: install JDK 25 or later, and Maven");
     }
     match args {
         [] => jar::update_committed_jars(),

@@ -1,4 +1,4 @@
-//! The pinned Java tools, from Maven Central. Each runs on JDK 17 and later.
+//! The pinned Java tools, from Maven Central.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -16,13 +16,12 @@ pub struct Tool {
 }
 
 /// The Eclipse compiler. The bytes of the committed jar depend on this version, and not on the JDK that runs it.
-pub const ECLIPSE_COMPILER: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.43.0" };
+pub const ECLIPSE_COMPILER: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.46.100" };
 
-/// The Java formatter, pinned to its last release that runs on JDK 17.
 pub const FORMATTER: Tool =
-    Tool { group: "com.google.googlejavaformat", artifact: "google-java-format", version: "1.28.0" };
+    Tool { group: "com.google.googlejavaformat", artifact: "google-java-format", version: "2.0.0" };
 
-pub const CHECKSTYLE: Tool = Tool { group: "com.puppycrawl.tools", artifact: "checkstyle", version: "10.26.1" };
+pub const CHECKSTYLE: Tool = Tool { group: "com.puppycrawl.tools", artifact: "checkstyle", version: "14.4.0" };
 
 pub const JUNIT: Tool = Tool { group: "junit", artifact: "junit", version: "4.13.2" };
 

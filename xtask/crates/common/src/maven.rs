@@ -43,7 +43,7 @@ fn maven() -> Command {
     maven
 }
 
-/// Runs one Maven process at a time. Maven 3.8 does not lock its local repository, and test steps run concurrently.
+/// Runs one Maven process at a time. Test steps run concurrently, and share the local repository.
 fn run_locked(maven: &mut Command) -> Result<()> {
     let _lock = cache::lock_exclusive(&cache::root()?.join(".maven.lock"), "a Maven project")?;
     process::output(maven).map(drop)

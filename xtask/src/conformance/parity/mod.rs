@@ -208,7 +208,7 @@ impl ParityRun {
         std::fs::create_dir_all(&dir)?;
         let script = process::project_root().join("tests/parity/run.mjs");
         let mut node = Command::new("node");
-        // These flags avoid two bugs in Node.js 20. WASI calls on V8's fast path can trigger a garbage collection that
+        // These flags avoid two bugs in Node.js. WASI calls on V8's fast path can trigger a garbage collection that
         // misses the stack and crashes (https://github.com/nodejs/node/issues/46777). With background compiler threads,
         // the process can hang on exit.
         node.args(["--no-turbo-fast-api-calls", "--single-threaded", "--no-warnings"])
