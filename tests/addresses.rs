@@ -2,8 +2,6 @@
 //!
 //! The expected values are written by hand. The actual ones are read from the rendered manifests.
 
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
-
 use rmq::yaml::{Node, Value};
 use support::render::{parse_object, render, render_valid};
 
@@ -250,7 +248,7 @@ fn host_aliases_list_only_needed_names_grouped_by_address() {
         let aliases = items_at(objects.find_object(kind, name), "spec.template.spec.hostAliases");
         let names =
             |alias: &Node| items_at(alias, "hostnames").iter().filter_map(Node::as_str).collect::<Vec<_>>().join(" ");
-        (aliases.len(), aliases.first().map(names).unwrap_or_default())
+        (aliases.len(), aliases.first().map_or_default(names))
     };
     let (group_0, group_1) = ("rocketmq-broker-0.mq.example", "rocketmq-broker-g1-0.mq.example");
     // There is one entry for each of the three nodes. A broker needs only its own group's names; the toolbox needs all.

@@ -1,7 +1,6 @@
 //! How the Java agent is rendered: its ConfigMap, its mounts, and compatibility with values for older releases.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use rmq::render::Rendered;
 use rmq::yaml::{FieldPath, Node};
@@ -48,7 +47,7 @@ fn decode_base64(base64: &str) -> Vec<u8> {
         base64.trim_end_matches('=').bytes().map(|digit| alphabet.iter().position(|symbol| *symbol == digit).unwrap());
     // Expand each digit into its 6 bits, then regroup the bits into bytes.
     let bits: Vec<bool> = digits.flat_map(|digit| (0..6).rev().map(move |bit| digit >> bit & 1 == 1)).collect();
-    bits.chunks_exact(8).map(|byte| byte.iter().fold(0, |sum, bit| sum << 1 | u8::from(*bit))).collect()
+    bits.as_chunks::<8>().0.iter().map(|byte| byte.iter().fold(0, |sum, bit| sum << 1 | u8::from(*bit))).collect()
 }
 
 /// Checks that every mounted ConfigMap is rendered, and that each container mounts the agent files it uses.
@@ -93,7 +92,7 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
     // `rmq`'s own YAML parser must read the same text as `serde_yaml`.
     let parsed_by_rmq = parse_object(&object.text);
     let jar_path = FieldPath::from(["binaryData", "rmq-agent.jar"]);
-    assert!(parsed_by_rmq.at(&jar_path).and_then(Node::as_str) == Some(base64));
+    assert_eq!(parsed_by_rmq.at(&jar_path).and_then(Node::as_str), Some(base64));
     for name in ["run.sh", "probe.sh"] {
         assert_eq!(config_map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
     }
@@ -218,7 +217,7 @@ fn a_patch_for_all_config_maps_keeps_the_agent_data() {
     let objects = render_valid(values).objects;
     let mut patched = to_json(find_agent_config_map(&objects).unwrap());
     assert_eq!(patched["metadata"]["labels"].as_object_mut().unwrap().remove("a").unwrap(), "b");
-    assert!(patched == unpatched);
+    assert_eq!(patched, unpatched);
 }
 
 #[test]

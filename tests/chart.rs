@@ -1,7 +1,6 @@
 //! Checks of charts/rocketmq that need no Helm. `cargo xtask test helm-chart` tests the chart with Helm 3 and 4.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::path::Path;
 

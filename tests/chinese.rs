@@ -2,7 +2,6 @@
 
 #![cfg(feature = "cli")]
 #![expect(clippy::disallowed_methods, reason = "integration tests use files and processes")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 #[cfg(target_os = "linux")]
 use std::io::{BufRead, BufReader, Write};

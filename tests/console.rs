@@ -1,7 +1,5 @@
 //! Checks the rendered settings of RocketMQ Dashboard and the exporter.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 use rmq::yaml::Node;
 use support::render::{parse_object, render_valid};
 

@@ -1,8 +1,6 @@
 //! The SVG diagram of every example, of large clusters and of third-party manifests.
 
 #![expect(clippy::disallowed_methods, reason = "the examples are files")]
-#![expect(clippy::panic, reason = "tests fail by panicking")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::path::Path;
 

@@ -2,7 +2,6 @@
 
 #![cfg(feature = "cli")]
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};

@@ -1,7 +1,6 @@
 //! Compares the output for every example with `tests/data/golden/`. `RMQ_BLESS=1` updates the files.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::{Path, PathBuf};
 
@@ -47,7 +46,7 @@ fn sorted_paths(dir: &Path) -> Vec<PathBuf> {
 
 fn render_examples() -> Vec<Example> {
     let paths = casebook::example_files().unwrap();
-    assert!(!paths.is_empty());
+    assert_ne!(paths, [] as [std::path::PathBuf; 0]);
     let example = |path: &PathBuf| {
         let values = std::fs::read_to_string(path).unwrap();
         Example {

@@ -1,7 +1,6 @@
 //! Checks the source tree against docs/ARCHITECTURE.md, and against project rules that the compiler cannot enforce.
 
 #![expect(clippy::disallowed_methods, reason = "integration tests do I/O")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

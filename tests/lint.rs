@@ -1,7 +1,6 @@
 //! `rmq lint` reports exactly the findings that the third-party manifests in `tests/data/lint` are annotated with.
 
 #![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
 use std::path::Path;

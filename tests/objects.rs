@@ -1,7 +1,6 @@
 //! Checks the rendered fields that other software relies on: OpenShift, ExternalDNS, Argo CD, proxies and Pod scripts.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::Path;
 use std::process::Command;

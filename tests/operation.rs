@@ -1,7 +1,5 @@
 //! Operational defaults of the rendered objects: timer messages, resource requests, node drains and smoke test reruns.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 use serde_json::{Value, json};
 use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 

@@ -1,8 +1,6 @@
 //! Tests how a client reaches the brokers for each client location and type of exposure, as in the table in
 //! docs/addresses.md.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Reach, Resolver, Verdict};
 use rmq::diagnostic::source::Sources;
@@ -110,7 +108,7 @@ fn name_servers_are_given_by_name_inside_and_by_address_outside() {
             "{values}{position:?}"
         );
     }
-    assert!(analyze_reachability(IN_CLUSTER_VALUES, Outside).name_servers.is_empty());
+    assert_eq!(analyze_reachability(IN_CLUSTER_VALUES, Outside).name_servers, [] as [std::string::String; 0]);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Round trip: discovery on rendered manifests finds the cluster that the values describe.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::path::Path;
 

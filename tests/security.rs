@@ -1,7 +1,5 @@
 //! The ACL provider, the client list, certificate verification, and the findings about exposure.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 use serde_json::{Value, json};
 use support::{CommandOutput, Invocation, TempDir};
 
@@ -163,7 +161,10 @@ fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
         assert!(text.contains("/run/tls-ca/ca.crt") && text.contains("\"/run/tls-ca\""), "{}", container["name"]);
     }
     assert_eq!(components_with(&all, "\"/run/tls\""), ["namesrv", "controller", "broker", "proxy"]);
-    assert!(components_with(&objects(PRODUCTION, "--set tls.verify=false"), "tls-ca").is_empty());
+    assert_eq!(
+        components_with(&objects(PRODUCTION, "--set tls.verify=false"), "tls-ca"),
+        [] as [std::string::String; 0]
+    );
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! `plan`, `survives`, `addresses` and `lint` on inputs that look harmless. Each case is one edit of a sound cluster.
 
 #![cfg(feature = "cli")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use serde_json::{Value, json};
 use support::{Invocation, TempDir};

@@ -95,6 +95,9 @@ jobs:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
         persist-credentials: false
+    - uses: ./.github/actions/tools
+      with:
+        cache: firefox
     - run: sudo ln -s "$(command -v firefox)" /usr/local/bin/firefox-esr
     - run: CI=true cargo xtask ${{ matrix.task }}
 

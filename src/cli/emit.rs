@@ -80,7 +80,7 @@ impl Session {
     /// Returns the documents that show the errors of a failed command to a Helm 4 user, or else the warnings.
     pub(crate) fn helm4_output(&self, errors: Option<Diagnostics>) -> String {
         let Some(mut errors) = errors else {
-            let notices = self.helm4_notices.as_ref().map(RefCell::take).unwrap_or_default();
+            let notices = self.helm4_notices.as_ref().map_or_default(RefCell::take);
             return notices.iter().map(|line| helm4::notice(line)).collect();
         };
         errors.sort();

@@ -47,7 +47,7 @@ fn resolve(target: &str, page: &str, language: Language) -> String {
     {
         return format!("rmq explain {}", runbook.lines().next().unwrap_or_default());
     }
-    let prefix = SOURCE_URL.map(|url| format!("{url}/")).unwrap_or_default();
+    let prefix = SOURCE_URL.map_or_default(|url| format!("{url}/"));
     format!("{prefix}{}{anchor}", path.join("/"))
 }
 

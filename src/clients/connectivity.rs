@@ -167,7 +167,7 @@ impl Connectivity {
             // Otherwise, prefer the route whose verdict is certain.
             _ => direct.reach.is_unsure && !proxy.reach.is_unsure,
         };
-        let mut proxy_sources = via_proxy.as_ref().map(|proxy| proxy.only_from.clone()).unwrap_or_default();
+        let mut proxy_sources = via_proxy.as_ref().map_or_default(|proxy| proxy.only_from.clone());
         let mut answer = via_proxy.filter(is_better).unwrap_or(direct);
         if !answer.only_from.is_empty() {
             let listed: BTreeSet<_> = answer.only_from.iter().collect();

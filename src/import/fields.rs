@@ -48,7 +48,7 @@ impl<'a> MappingReader<'a> {
     pub(super) fn take_mapping(&mut self, key: &str) -> BTreeMap<String, Item> {
         let Some(item) = self.take_non_empty(key) else { return BTreeMap::new() };
         let table = MappingReader::open(item, &format!("{}: {key}", self.label), self.warnings);
-        table.map(|mut table| mem::take(&mut table.entries)).unwrap_or_default()
+        table.map_or_default(|mut table| mem::take(&mut table.entries))
     }
 
     /// Removes a setting that the values cannot express, and reports it unless it equals RocketMQ's default.

@@ -125,7 +125,7 @@ fn csv_record(address: &Address) -> String {
         &address.inside,
         address.outside.as_deref().unwrap_or_default(),
         node.map_or("", |node| &node.name),
-        &node.map(host_and_port).unwrap_or_default(),
+        &node.map_or_default(host_and_port),
         address.source,
         address.purpose,
         &address.test,

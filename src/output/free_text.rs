@@ -54,7 +54,7 @@ impl<'a> ExcerptMasker<'a> {
         } else {
             free_text_start(line)
         };
-        mask_from.map(|start| self.masker.ranges_to_mask(line, start)).unwrap_or_default()
+        mask_from.map_or_default(|start| self.masker.ranges_to_mask(line, start))
     }
 }
 

@@ -85,7 +85,7 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
 fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
     let objects = &expansion.objects;
     let reserialize_reason = expansion.anew;
-    let rewrite_note = reserialize_reason.map(report::rewrite_note).unwrap_or_default();
+    let rewrite_note = reserialize_reason.map_or_default(report::rewrite_note);
     let message = format!("expanded: {} objects: {}{rewrite_note}", objects.len(), objects.join(", "));
     info_entry(nodes, message, &expansion.identity)
 }
@@ -94,7 +94,7 @@ fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
 fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
     let info = |message| info_entry(nodes, message, &object.identity);
     let reserialize_reason = object.anew;
-    let rewrite_note = reserialize_reason.map(report::rewrite_note).unwrap_or_default();
+    let rewrite_note = reserialize_reason.map_or_default(report::rewrite_note);
     let changes = object.changes.iter().map(|change| {
         let [before, after] =
             [&change.before, &change.after].map(|value| Translator::ENGLISH.format_change_value(value.as_ref()));

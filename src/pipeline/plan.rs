@@ -80,7 +80,7 @@ fn to_manifests(
     release: &RequestedRelease,
     rendered: &mut Sources,
 ) -> Result<(ManifestSource, Vec<Traffic>, Option<Diagnostics>), Diagnostics> {
-    let cluster_inputs = manifest_file.map(|file| super::cluster_documents(sources, file)).unwrap_or_default();
+    let cluster_inputs = manifest_file.map_or_default(|file| super::cluster_documents(sources, file));
     let (text, traffic, findings): (String, _, _) = match manifest_file {
         Some(file) if cluster_inputs.is_empty() => {
             return Ok((ManifestSource::UserProvided(file), Vec::new(), None));

@@ -40,7 +40,7 @@ pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
     let access = client_access(&loaded, &model);
     let workload_findings = findings.iter().map(|finding| WorkloadFinding {
         line: finding.location.map_or(1, |location| line_number(sources, location)),
-        workloads: finding.location.map(|location| affected_workloads(&loaded, location)).unwrap_or_default(),
+        workloads: finding.location.map_or_default(|location| affected_workloads(&loaded, location)),
         finding: finding.clone(),
     });
     Report::ok(Survey { model, access, faults: workload_findings.collect() })
@@ -66,7 +66,7 @@ fn affected_workloads(loaded: &LoadedInput<'_>, location: Location) -> Vec<Strin
     let in_document =
         |document: &Document<'_>| document.source == location.source && document.span().range().contains(&offset);
     let Some(document) = loaded.documents.iter().position(in_document) else { return Vec::new() };
-    let objects = loaded.trees.get(document).map(documents::objects).unwrap_or_default();
+    let objects = loaded.trees.get(document).map_or_default(documents::objects);
     let in_object = |object: &&Object<'_>| object.node.location.is_some_and(|at| at.span.range().contains(&offset));
     let object = match objects.as_slice() {
         [only] => Some(only),

@@ -146,7 +146,7 @@ impl CorrectedFile {
     fn describe_corrections(&self) -> Message {
         // The corrections are stored from the last line to the first.
         let mut corrections = self.corrections.iter().rev();
-        let first = corrections.next().map(|(line, reason)| msg!("line {}: {}", line, reason)).unwrap_or_default();
+        let first = corrections.next().map_or_default(|(line, reason)| msg!("line {}: {}", line, reason));
         corrections.fold(first, |all, (line, reason)| msg!("{}, line {}: {}", all, line, reason))
     }
 }

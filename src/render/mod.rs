@@ -245,7 +245,7 @@ fn content_hash(text: &str) -> String {
 /// Renders the objects that `only` selects.
 pub(crate) fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> {
     let selected = render_patched(cluster, only).and_then(|objects| select::select_objects(cluster, objects, only));
-    let too_large = selected.value.as_deref().map(object_size::check).unwrap_or_default();
+    let too_large = selected.value.as_deref().map_or_default(object_size::check);
     selected.prepend(too_large).fail_on_errors()
 }
 

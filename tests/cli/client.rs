@@ -108,7 +108,7 @@ fn output_dir_is_idempotent_and_never_overwrites_a_changed_file() {
 fn an_unreachable_client_location_is_rejected_with_help() {
     let stderr = rmq(["client", "--lang", "java", "--from", "outside"]).run().failure();
     assert!(stderr.contains("RMQ060") && stderr.contains("external.type: nodePort"), "{stderr}");
-    assert!(rmq(["client", "--lang", "java", "--from", "other-namespace"]).run().code == 0);
+    assert_eq!(rmq(["client", "--lang", "java", "--from", "other-namespace"]).run().code, 0);
 }
 
 #[test]

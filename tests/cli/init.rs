@@ -68,7 +68,7 @@ fn invalid_flags_write_no_file() {
         let dir = TempDir::new();
         let stderr = rmq([&["init", "values.yaml"][..], &args].concat()).current_dir(dir.path()).run().failure();
         assert!(stderr.contains(reason), "{args:?}: {stderr}");
-        assert!(dir.list("").is_empty());
+        assert_eq!(dir.list(""), [] as [std::string::String; 0]);
     }
 }
 

@@ -65,7 +65,7 @@ fn the_deletion_batch_is_a_tenth_of_the_volume() {
         ("mode=standalone,version=4.9.7", None),
     ] {
         // Each of the three brokers has its own config file.
-        let expected = expected.map(|files| vec![format!("deleteFileBatchMax={files}"); 3]).unwrap_or_default();
+        let expected = expected.map_or_default(|files| vec![format!("deleteFileBatchMax={files}"); 3]);
         let manifests = render(&format!("broker.deleteUnconsumed=true,{settings}"));
         assert_eq!(lines_with(&manifests, "deleteFileBatchMax"), expected, "{settings}");
     }
@@ -76,7 +76,7 @@ fn expanding_a_volume_restarts_no_broker() {
     let [small, large] =
         ["20Gi", "200Gi"].map(|size| render(&format!("broker.deleteUnconsumed=true,broker.persistence.size={size}")));
     let checksums = lines_with(&small, "rmq.dev/config-checksum");
-    assert!(!checksums.is_empty());
+    assert_ne!(checksums, [] as [&str; 0]);
     assert_eq!(checksums, lines_with(&large, "rmq.dev/config-checksum"));
 }
 

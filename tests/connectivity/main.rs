@@ -1,7 +1,6 @@
 //! Tests the analysis of whether clients can connect, on manifests and on the values that render them.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod parity;
 mod programs;

@@ -1,7 +1,5 @@
 //! The Corefile parser and `coredns merge`. `cargo xtask go-oracle` records the results of CoreDNS' own parser.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 mod answer;
 mod manifests;
 mod merging;

@@ -109,8 +109,8 @@ fn existing_and_unsupported_keys_are_not_offered() {
         (offered_in_cluster_document("4.9.7"), offered_in_cluster_document("5.1.4")),
         (Vec::new(), only_new_key())
     );
-    assert!(offered("# bro▮").is_empty());
-    assert!(offered("kind: RocketMQCluster\nmetadata:\n  na▮").is_empty());
+    assert_eq!(offered("# bro▮"), [] as [std::string::String; 0]);
+    assert_eq!(offered("kind: RocketMQCluster\nmetadata:\n  na▮"), [] as [std::string::String; 0]);
 }
 
 #[test]

@@ -142,5 +142,5 @@ fn the_field_table_matches_the_schema() {
         (replicas.r#type, replicas.min, replicas.max, &replicas.default),
         ("number", Some(1), Some(9), &Some(Value::Int(3)))
     );
-    assert!(!replicas.doc_zh.is_empty());
+    assert_ne!(replicas.doc_zh, "");
 }

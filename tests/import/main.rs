@@ -2,7 +2,6 @@
 
 #![cfg(feature = "cli")]
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod accounts;
 mod metadata;

@@ -239,7 +239,7 @@ fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
     let with_peer = plan_text(&assess(&cilium, &(cilium.clone() + &server("second", "mqnamesrv"))));
     assert!(with_peer.contains("depends on where your clients run"), "{with_peer}");
     let annotated = cilium.replacen("namespace: mq}", "namespace: mq, annotations: {a: b}}", 1);
-    assert!(assess(&cilium, &annotated).not_assessed.is_empty());
+    assert_eq!(assess(&cilium, &annotated).not_assessed, [] as [rmq::ChangeNote; 0]);
 }
 
 #[test]

@@ -76,7 +76,8 @@ fn the_upgrade_from_15b44d42_assesses_the_proxies() {
 fn the_upgrade_from_15b44d42_assesses_acl() {
     let old = read("tests/e2e/released/acl-provider.yaml");
     let old = old.replace("namespace: synced", "namespace: default").replace(".synced.svc", ".default.svc");
-    let values = read("tests/e2e/values/acl-replicated.yaml") + &read("tests/e2e/values/small.yaml");
+    let values = read("tests/e2e/values/acl-replicated.yaml").replace("proxy: {enabled: true, replicas: 1}\n", "")
+        + &read("tests/e2e/values/small.yaml").replace("\nproxy:\n", "\nproxy:\n  enabled: true\n  replicas: 1\n");
     for (mode, removes_rules) in [("managed", true), ("create", false)] {
         let new = try_render(&values, Some(&format!("protectClaims=false,acl.sync=\"{mode}\""))).unwrap();
         let assessment = assess(&old, &new);
@@ -122,7 +123,10 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
     let old = format!("{servers}{head}      - name: proxy\n{old_proxy_container}");
     assert_only_restarts(&assess(&old, &new));
     // A different main class is not part of this upgrade, so it must be reported as not assessed.
-    assert!(!assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());
+    assert_ne!(
+        assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed,
+        [] as [rmq::ChangeNote; 0]
+    );
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! `rmq plan` on changes of values, of third-party manifests and of live objects.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod access;
 mod agent;

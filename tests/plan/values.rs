@@ -177,6 +177,6 @@ fn removing_the_only_route_of_the_proxies_is_an_outage() {
 fn an_organizations_own_labels_and_annotations_are_assessed() {
     let new =
         "{commonLabels: {acme.com/product: a, backstage.io/kubernetes-id: b}, commonAnnotations: {acme.com/c: d}}";
-    assert!(assess("{}", new).not_assessed.is_empty());
-    assert!(!assess("{}", "commonLabels: {vendor.io/mode: a}").not_assessed.is_empty());
+    assert_eq!(assess("{}", new).not_assessed, [] as [rmq::ChangeNote; 0]);
+    assert_ne!(assess("{}", "commonLabels: {vendor.io/mode: a}").not_assessed, [] as [rmq::ChangeNote; 0]);
 }

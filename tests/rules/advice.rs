@@ -44,7 +44,7 @@ fn problem<'a>(finding: &Diagnostic, before: &RenderResult, after: &'a RenderRes
     let is_error = |other: &Diagnostic| other.severity == Severity::Error;
     let had_other_errors = before.diagnostics.iter().any(|earlier| is_error(earlier) && !is_same(finding, earlier));
     // Advice can also name a field for which only the user knows the value.
-    let help = finding.help.as_ref().map(ToString::to_string).unwrap_or_default();
+    let help = finding.help.as_ref().map_or_default(ToString::to_string);
     let is_announced = |error: &Diagnostic| {
         let required = error.message.split('`').nth(1).map(str::to_owned);
         error.path.iter().chain(&required).any(|path| help.contains(&format!("`{path}`")))
@@ -65,7 +65,7 @@ fn the_advice_of_each_finding_removes_it() {
     for (values, change) in cases {
         let before = render("values.yaml", &values, Some(change.as_str()).filter(|change| !change.is_empty()), &[]);
         for finding in before.diagnostics.iter() {
-            let help = finding.help.as_ref().map(ToString::to_string).unwrap_or_default();
+            let help = finding.help.as_ref().map_or_default(ToString::to_string);
             let replaced =
                 finding.path.as_deref().filter(|_| help.contains("remove the key,") || help.contains("` replaces"));
             let removal = replaced.map(|path| format!("{}=null", path.split('[').next().unwrap()));

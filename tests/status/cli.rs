@@ -81,7 +81,7 @@ fn the_script_contains_the_jar() {
     let encoded = script.strip_prefix(before).unwrap().strip_suffix(after).unwrap();
     let jar = std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/agent/rmq-collector.jar")).unwrap();
     // `run_bytes` returns the exit code and stdout.
-    assert!(Invocation::new("base64", ["-d"]).stdin(encoded).run_bytes() == (0, jar));
+    assert_eq!(Invocation::new("base64", ["-d"]).stdin(encoded).run_bytes(), (0, jar));
 }
 
 #[test]

@@ -2,8 +2,6 @@
 //!
 //! `tests/page/first-view.test.mjs` opens `share-link.txt`.
 
-#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
-
 use std::collections::BTreeSet;
 use std::path::Path;
 

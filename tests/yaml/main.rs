@@ -1,7 +1,6 @@
 //! The YAML parser, writer and editor. `cargo xtask go-oracle` records the results of Kubernetes' own parser.
 
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod editing;
 mod hostile;

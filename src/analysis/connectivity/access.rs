@@ -174,7 +174,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
             // The load balancer addresses are stored in the `Endpoint`s instead.
             addresses: StringMap::new(),
             class: class.unwrap_or_default(),
-            source_ranges: service.map(|service| topology.source_ranges(service)).unwrap_or_default(),
+            source_ranges: service.map_or_default(|service| topology.source_ranges(service)),
             traffic_policy: if is_local { TrafficPolicy::Local } else { TrafficPolicy::Cluster },
             annotations: StringMap::new(),
         },

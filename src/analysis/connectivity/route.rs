@@ -177,7 +177,7 @@ impl<'a> Topology<'a> {
 
     /// Returns the source CIDRs that a load balancer accepts; empty if it accepts all clients.
     pub(super) fn source_ranges(&self, service: &Service) -> Vec<String> {
-        let ranges = self.object(&service.place).map(load_balancer::source_ranges).unwrap_or_default();
+        let ranges = self.object(&service.place).map_or_default(load_balancer::source_ranges);
         if ranges.contains(&"0.0.0.0/0") { Vec::new() } else { ranges.into_iter().map(str::to_owned).collect() }
     }
 

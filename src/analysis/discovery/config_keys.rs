@@ -98,7 +98,7 @@ pub(crate) fn config_entries(
 /// Returns the entries of one config file.
 pub(crate) fn file_entries(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
-    let lines = text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
+    let lines = text.location.map_or_default(|text_location| line_locations(sources, text_location));
     let entry = |(line, key, value): (usize, String, String)| {
         let location = lines.get(line - 1).copied().or(text.location);
         // A `Fact` without a value, which gives the key and the value the same field and location.
@@ -119,7 +119,7 @@ pub(crate) struct ConfigLocator {
 impl ConfigLocator {
     pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
         let text_location = file.text.location;
-        let locations = text_location.map(|location| line_locations(sources, location)).unwrap_or_default();
+        let locations = text_location.map_or_default(|location| line_locations(sources, location));
         // YAML also treats characters other than `\n` as line breaks, so source lines may not match the config's lines.
         let is_aligned =
             file.text.lines().zip(&locations).all(|(line, location)| sources.slice(*location) == Some(line.trim()));

@@ -291,7 +291,7 @@ impl<'a> StoreResolver<'a> {
         match first_mounted {
             Some((directory, mount)) => self.mount_loss_reason(mount, directory),
             None if is_directory_certain => {
-                let directory = candidates.first().map(String::as_str).unwrap_or_default();
+                let directory = candidates.first().map_or_default(String::as_str);
                 Some(msg!(
                     "{} is not on a volume and is deleted with the Pod; move the store to a persistent volume first",
                     directory

@@ -49,7 +49,7 @@ impl<'a> RolloutOutage<'a> {
     fn add_workload(&mut self, workload: &'a Workload, rollout: Option<&Rollout<'_>>) {
         let (old, new) = (self.comparison.old, self.comparison.new);
         let live = old.find_matching_object(&workload.identity).and_then(|object| old.workload(object));
-        let (mut down, mut unnamed) = live.map(|live| old.status.unready_pods(live)).unwrap_or_default();
+        let (mut down, mut unnamed) = live.map_or_default(|live| old.status.unready_pods(live));
         down.retain(|ordinal| *ordinal < workload.pods());
         down.extend(
             (0..workload.pods()).filter(|ordinal| new.analysis.is_isolated(workload, &workload.pod_name(*ordinal))),

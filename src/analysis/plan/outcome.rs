@@ -105,11 +105,7 @@ fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>,
             continue;
         }
         let is_auxiliary = object.is_some_and(|object| ObjectVersion::new(comparison.new, object).is_auxiliary());
-        collector.add(
-            Rank::Regression,
-            &object.map(Object::label).unwrap_or_default(),
-            finding.to_effect(is_auxiliary),
-        );
+        collector.add(Rank::Regression, &object.map_or_default(Object::label), finding.to_effect(is_auxiliary));
     }
 }
 

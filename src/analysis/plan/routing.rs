@@ -192,7 +192,7 @@ fn client_addresses(side: &Side<'_>, role: Role) -> Vec<ClientAddress> {
 /// Returns the DNS names of a headless Service and its Pods. The keys omit the port, which such a Service ignores.
 fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddress> {
     let name = &service.identity.name;
-    let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
+    let port = service.ports.first().map_or_default(|port| format!(":{}", port.port));
     // Only the Pods of a StatefulSet have their own DNS names.
     let named_pods = if workload.is_stateful() { workload.pods() } else { 0 };
     let pod_hosts = (0..named_pods).map(|ordinal| format!("{}.{name}", workload.pod_name(ordinal)));

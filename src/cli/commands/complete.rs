@@ -56,11 +56,11 @@ fn complete_flags(command: &Command, prefix: &str) -> String {
 }
 
 fn help_text(arg: &Arg) -> String {
-    arg.get_help().map(ToString::to_string).unwrap_or_default()
+    arg.get_help().map_or_default(ToString::to_string)
 }
 
 fn complete_subcommands(command: &Command, prefix: &str) -> String {
-    let about = |command: &Command| command.get_about().map(ToString::to_string).unwrap_or_default();
+    let about = |command: &Command| command.get_about().map_or_default(ToString::to_string);
     format_candidates(command.get_subcommands().map(|command| (command.get_name().to_owned(), about(command))), prefix)
         + DIRECTIVE_NO_FILES
 }

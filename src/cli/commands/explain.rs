@@ -174,7 +174,7 @@ fn describe_key(
         DefaultValue::Value(text) => text,
         DefaultValue::Computed => label("depends on the host").text(language),
     };
-    let format_bound = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
+    let format_bound = |version: Option<Version>| version.map_or_default(|version| version.to_string());
     let versions =
         keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
             (None, None) => label("all supported versions").text(language).to_owned(),

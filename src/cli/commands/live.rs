@@ -140,7 +140,7 @@ fn equivalent_pipeline(request: &Request, session: &Session) -> String {
     }
     // `plan` has two inputs, so it needs a program that can read a file.
     let program = if io::no_file_access().is_some() { "rmq" } else { &session.caller.program };
-    let name = request.name.as_ref().map(|name| format!(" --name {}", shell_quote(name))).unwrap_or_default();
+    let name = request.name.as_ref().map_or_default(|name| format!(" --name {}", shell_quote(name)));
     let kubectl = kubectl_command(request, session);
     format!(
         "{kubectl} get {REQUIRED_KINDS},resourcequotas,limitranges,nodes -o yaml --show-managed-fields | {program} plan{name} - values.yaml"

@@ -80,7 +80,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let first_assessment = assessed_failures.first().map(|(_, assessment)| assessment);
     session.has_failing_findings = !first_assessment.is_some_and(Assessment::is_survived);
     if string_arg(matches, "output") == Some("json") {
-        return io::write_stdout(&first_assessment.map(output::survival::report_json).unwrap_or_default());
+        return io::write_stdout(&first_assessment.map_or_default(output::survival::report_json));
     }
     let answers: Vec<_> = assessed_failures.iter().map(|(failure, assessment)| (failure, assessment)).collect();
     io::write_stdout(&output::survival::report(&answers, io::language()))

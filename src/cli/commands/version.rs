@@ -28,7 +28,7 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
         if cfg!(target_family = "wasm") { ("webassembly", "WebAssembly") } else { ("native", "native") };
     let rocketmq = Table::all().map(|table| table.version().to_string()).collect();
     let info = VersionInfo { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime, commit: option_env!("RMQ_COMMIT") };
-    let commit_line = info.commit.map(|commit| format!("Commit: {commit}\n")).unwrap_or_default();
+    let commit_line = info.commit.map_or_default(|commit| format!("Commit: {commit}\n"));
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => json::document(&info),
         _ => {

@@ -310,7 +310,7 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: O
         lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
     let undeclared_topic = match choice {
-        Some(choice) => Some(choice.topic.as_str()).filter(|_| !choice.is_topic_declared),
+        Some(choice) => (!choice.is_topic_declared).then_some(choice.topic.as_str()),
         None => access.topic.is_none().then_some(DEFAULT_TOPIC),
     };
     if let Some(topic) = undeclared_topic {

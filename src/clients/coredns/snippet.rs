@@ -73,7 +73,7 @@ pub(crate) fn snippet_with_comments(
         Strategy::Zone => ZONE_INSTRUCTIONS,
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
-    let name_server_port = records(access)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
+    let name_server_port = records(access)?.first().map_or_default(|record| record.service_port.to_string());
     let comments = format_as_comments(&[
         title_comment(&access.release, language),
         instructions.format(language, &[&name_server_port]),

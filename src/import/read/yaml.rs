@@ -89,7 +89,11 @@ impl TreeBuilder {
 /// Classifies a scalar by its YAML tag, or by its quoting if it has no tag. An unknown tag makes it opaque.
 fn resolve_scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     let Some((handle, suffix)) = tag.map(Tag::parts) else {
-        return if matches!(style, ScalarStyle::Plain { .. }) { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
+        return if matches!(style, ScalarStyle::Plain { .. }) {
+            Content::unquoted(text)
+        } else {
+            Content::Quoted(text.to_owned())
+        };
     };
     match format!("{handle}{suffix}").strip_prefix("tag:yaml.org,2002:") {
         Some("str") => Content::Quoted(text.to_owned()),

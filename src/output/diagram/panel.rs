@@ -103,7 +103,7 @@ impl<'a> Panel<'a> {
     /// Opens the SVG `<g>` element of a Pod. `node` is the index of the Pod's node, if it has one.
     pub(super) fn open_pod_group(&mut self, pod: &Pod, node: Option<usize>) {
         let failed_class = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
-        let node_index = node.map(|node| node.to_string()).unwrap_or_default();
+        let node_index = node.map_or_default(|node| node.to_string());
         // The servers in a config file are not Pods, so the web UI cannot select them or simulate their failure.
         let name = if self.diagram.has_placement { self.diagram.pod_name(pod) } else { String::new() };
         self.svg.open_group(&[("class", failed_class), ("data-pod", &name), ("data-at", &node_index)]);

@@ -141,7 +141,7 @@ fn box_node(panel: &Panel, pods: &[&Pod], column: usize) -> usize {
 fn draw_header(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     let name = truncate(&diagram.name, 200, Font::Mono(13));
-    let replication = diagram.replication.map(|replication| replication.text(language)).unwrap_or_default();
+    let replication = diagram.replication.map_or_default(|replication| replication.text(language));
     let name_width_with_gap = if name.is_empty() { 0 } else { width(&name, Font::Mono(13)) + 10 };
     let subtitle_x = PANEL_LEFT + 14 + name_width_with_gap;
     let max_subtitle_width = TEXT_RIGHT - width(&replication, Font::Proportional(12)) - 16 - subtitle_x;
@@ -337,7 +337,7 @@ fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
     let total = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
     let Some((store_label, store_bytes)) = groups.store else { return String::new() };
-    let store = store_label.format(panel.language, &[&store_bytes.map(total).unwrap_or_default()]);
+    let store = store_label.format(panel.language, &[&store_bytes.map_or_default(total)]);
     let memory_bytes = if has_wide_columns(panel) { groups.memory } else { None };
     let memory = memory_bytes.map(|bytes| labels::MEMORY.format(panel.language, &[&total(bytes)]));
     (store + &memory.unwrap_or_default()).trim().to_owned()

@@ -182,10 +182,10 @@ pub(super) fn rewrite_note(reason: CannotEdit) -> String {
 /// Returns the report as one JSON object.
 pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
     let rendered = output.value.as_ref();
-    let lint = rendered.map(|rendered| rendered.lint(sources)).unwrap_or_default();
+    let lint = rendered.map_or_default(|rendered| rendered.lint(sources));
     let objects = rendered.map_or(&[][..], |rendered| &rendered.objects);
     let (discovered, unclassified) =
-        rendered.map(|rendered| components::json_entries(sources, &rendered.found)).unwrap_or_default();
+        rendered.map_or_default(|rendered| components::json_entries(sources, &rendered.found));
     let byte_edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = rendered.iter().flat_map(|rendered| &rendered.expanded);
     let expanded = expansions.map(|expansion| ExpandedEntry {

@@ -132,7 +132,7 @@ fn serialize_added_object(document: &Document<'_>, origin: &Origin, object: &Nod
         // The object is a mapping with metadata, so this cannot fail.
         let _ = Change::Set(path, Node::generated(filename.as_str())).apply(&mut object);
     }
-    let source = origin.source.as_ref().map(|source| format!("# Source: {source}\n")).unwrap_or_default();
+    let source = origin.source.as_ref().map_or_default(|source| format!("# Source: {source}\n"));
     write::with_line_ends_of(document.content(), format!("---\n{source}{}", write::document(&object)))
 }
 

@@ -98,7 +98,7 @@ fn join_names(names: &[String]) -> Message {
 /// Returns the `kubectl` command that pauses a workload's rollout, and a hint on how to resume it.
 /// Returns `None` unless the workload is a StatefulSet or a Deployment.
 fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
-    let namespace = workload.namespace.as_ref().map(|name| format!(" -n {}", shell_quote(name))).unwrap_or_default();
+    let namespace = workload.namespace.as_ref().map_or_default(|name| format!(" -n {}", shell_quote(name)));
     let name = shell_quote(&workload.name);
     // A partition above the replica count keeps the StatefulSet from updating any Pod.
     let partition = r#"{"spec":{"updateStrategy":{"rollingUpdate":{"partition":1000}}}}"#;

@@ -330,7 +330,7 @@ impl PostRenderer<'_> {
     /// Appends a document to the output, with its edits.
     pub(super) fn append_edited(&mut self, document: &Document<'_>, edited: Option<EditedDocument<'_>>) {
         let mut start = document.span().range().start;
-        for (range, text) in edited.map(EditedDocument::into_edits).unwrap_or_default() {
+        for (range, text) in edited.map_or_default(EditedDocument::into_edits) {
             self.copy_input(Span::new(start, range.start));
             self.append(text.clone());
             start = range.end;

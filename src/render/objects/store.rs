@@ -30,7 +30,7 @@ pub(super) struct Store<'a> {
 impl<'a> Store<'a> {
     pub(super) fn of_brokers(cluster: &Cluster, group: &'a BrokerGroup) -> Self {
         let claim = cluster.resolved().existing_claims.get(&group.index);
-        let existing_claim = claim.map(|claim| claim.value.clone()).unwrap_or_default();
+        let existing_claim = claim.map_or_default(|claim| claim.value.clone());
         Self {
             settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() },
             mount_path: &group.store_path,

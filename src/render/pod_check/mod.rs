@@ -73,7 +73,7 @@ pub(super) fn check(cluster: &Cluster, objects: &[Rendered]) -> Diagnostics {
     let mut checked_templates = BTreeSet::new();
     let mut reported = BTreeSet::new();
     for object in objects.iter().filter(|object| matches!(object.kind, "StatefulSet" | "Deployment" | "Job")) {
-        let fragments = workload_of(cluster, object).map(fragments).unwrap_or_default();
+        let fragments = workload_of(cluster, object).map_or_default(fragments);
         let last_patch = cluster.patches.iter().rfind(|patch| patch::matches_target(object, &patch.target));
         // All broker groups have the same fragments.
         if last_patch.is_none() && (fragments.is_empty() || !checked_templates.insert(object.template)) {
@@ -134,7 +134,7 @@ fn find_mistakes(workload: &Node) -> Vec<Mistake<'_>> {
     if let Some(spec) = workload.get_path(&POD_SPEC_PATH) {
         let mut visit = Visit { node: spec, path: "", mistakes: &mut mistakes };
         walk(&mut visit, "PodSpec");
-        let claims = workload.get("spec").map(|spec| spec.items("volumeClaimTemplates")).unwrap_or_default();
+        let claims = workload.get("spec").map_or_default(|spec| spec.items("volumeClaimTemplates"));
         relations::check_names(&mut visit, claims);
     }
     mistakes

@@ -161,7 +161,7 @@ fn check_projected_paths(visit: &mut Visit<'_, '_>) {
     let mut paths = BTreeSet::new();
     for source in visit.node.items("sources") {
         for kind in ["secret", "configMap", "downwardAPI"] {
-            for item in source.get(kind).map(|projection| projection.items("items")).unwrap_or_default() {
+            for item in source.get(kind).map_or_default(|projection| projection.items("items")) {
                 if !paths.insert(item.get("path").and_then(Node::as_str)) {
                     return visit.report("sources", msg!("must not use a path twice"));
                 }

@@ -115,7 +115,7 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
 
 /// Returns true for the Service and the StatefulSet of DLedger brokers.
 fn has_raft_port(object: &Node) -> bool {
-    let containers = object.get_path(&POD_SPEC_PATH).map(|pod| pod.items("containers")).unwrap_or_default();
+    let containers = object.get_path(&POD_SPEC_PATH).map_or_default(|pod| pod.items("containers"));
     let mut ports = object.get("spec").into_iter().chain(containers).flat_map(|owner| owner.items("ports"));
     ports.any(|port| port.get("name").and_then(Node::as_str) == Some("raft"))
 }

@@ -113,7 +113,7 @@ fn complete_values(text: &str, context: &CursorContext, key: &str) -> Vec<Comple
         broker_key_info.iter().flat_map(broker_key::allowed_values).map(str::to_owned).collect()
     } else {
         let field = nested_fields_at(ROOT, &context.path).and_then(|fields| find(fields, key));
-        field.map(|field| allowed_values(field, context)).unwrap_or_default()
+        field.map_or_default(|field| allowed_values(field, context))
     };
     let follows_colon = text.get(..context.word_range.start).is_some_and(|before| before.ends_with(':'));
     let separator = if follows_colon { " " } else { "" };

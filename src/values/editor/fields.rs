@@ -77,7 +77,7 @@ fn describe_field(field: &'static Field) -> FieldInfo {
         empty_allowed: matches!(kind, Kind::Text { default: Some(""), .. }),
         required: kind.is_required(),
         secret: field.secret,
-        fields: kind.nested_fields().map(describe_fields).unwrap_or_default(),
+        fields: kind.nested_fields().map_or_default(describe_fields),
     }
 }
 

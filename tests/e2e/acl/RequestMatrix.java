@@ -134,10 +134,8 @@ public final class RequestMatrix {
             }
         }
         defaults.keySet()
-                .removeIf(
-                        name ->
-                                name.matches(
-                                        "(?i).*(topic|topicList|groups?|groupName)|b|boundaryType"));
+                .removeIf(name ->
+                        name.matches("(?i).*(topic|topicList|groups?|groupName)|b|boundaryType"));
         defaults.put("defaultTopic", "TBW102");
         defaults.put("topicFilterType", "SINGLE_TAG");
         defaults.put("producerGroup", "0");
@@ -286,9 +284,8 @@ public final class RequestMatrix {
         for (int seconds = 0; seconds < 90 && awaitsChecks(); seconds++) {
             Thread.sleep(1000);
         }
-        checks.forEach(
-                (name, count) ->
-                        System.out.println("check " + name + (count > 0 ? " allowed" : " denied")));
+        checks.forEach((name, count) ->
+                System.out.println("check " + name + (count > 0 ? " allowed" : " denied")));
     }
 
     private boolean awaitsChecks() {

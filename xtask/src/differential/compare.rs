@@ -53,8 +53,7 @@ pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAtt
         None
     };
     let has_diagnostics = !fast.diagnostics.is_empty() || !full.diagnostics.is_empty();
-    let planned =
-        full.value.as_ref().map(|result| planned_documents(source, input, config, result)).unwrap_or_default();
+    let planned = full.value.as_ref().map_or_default(|result| planned_documents(source, input, config, result));
     PostRenderAttempt { output, planned, inconsistency, has_diagnostics }
 }
 

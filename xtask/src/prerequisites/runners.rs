@@ -50,7 +50,8 @@ fn provided(job: &Value, is_root: bool) -> Vec<(Prerequisite, Version)> {
         let module = read(rest.lines().next().unwrap());
         provided.push((Go, version::parse(module.split_once("\ngo ").unwrap().1).unwrap()));
     }
-    for (prerequisite, prefix) in [(Node, "nodejs="), (Python, "python="), (Jdk, "openjdk="), (Maven, "apache-maven:")] {
+    for (prerequisite, prefix) in [(Node, "nodejs="), (Python, "python="), (Jdk, "openjdk="), (Maven, "apache-maven:")]
+    {
         if let Some((_, rest)) = steps.split_once(prefix) {
             let number: String = rest.chars().take_while(|c| c.is_ascii_digit() || *c == '.').collect();
             provided.push((prerequisite, version::parse(&format!("{number}.0")).unwrap()));

@@ -71,8 +71,7 @@ pub(super) fn assess_buffers(context: &Context<'_>, setting: &ChangedSetting<'_>
 
 /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each thread that stores messages.
 fn buffer_bytes(resource: &ObjectVersion<'_>) -> u64 {
-    let files =
-        resource.component(Role::Broker).map(DiscoveredComponent::config_files_or_templates).unwrap_or_default();
+    let files = resource.component(Role::Broker).map_or_default(DiscoveredComponent::config_files_or_templates);
     let number = |key: &str| {
         files
             .iter()

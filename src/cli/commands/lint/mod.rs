@@ -98,7 +98,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let (findings, ignored) = filter_findings(matches, &session.sources, &report, &explicit_files);
     for (file, skip) in &report.left {
-        skipped.add((*skip).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());
+        skipped.add((*skip).into(), session.sources.get(*file).map_or_default(|source| source.name.clone()));
     }
     // The session masks secrets only in its inputs, so register every file that has a finding as an input.
     let locations = findings

@@ -78,7 +78,7 @@ fn plan_server_block<'a>(
         let help = "add `{` after the zone and `}` at the end of the block";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let new_blocks = Corefile::parse(&lines.join("\n")).map(|parsed| parsed.blocks).unwrap_or_default();
+    let new_blocks = Corefile::parse(&lines.join("\n")).map_or_default(|parsed| parsed.blocks);
     let keys: Vec<&Key> = new_blocks.iter().flat_map(|block| &block.keys).collect();
     reject_duplicate_zone(context, &keys)?;
     for import in context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Top) {

@@ -83,22 +83,20 @@ final class GrpcMixture {
                             .setClientConfiguration(configuration)
                             .setConsumerGroup(history.group)
                             .setSubscriptionExpressions(subscription)
-                            .setMessageListener(
-                                    message ->
-                                            consume(message)
-                                                    ? ConsumeResult.SUCCESS
-                                                    : ConsumeResult.FAILURE);
+                            .setMessageListener(message ->
+                                    consume(message)
+                                            ? ConsumeResult.SUCCESS
+                                            : ConsumeResult.FAILURE);
             insist(builder::build);
         }
         ProducerBuilder builder =
                 PROVIDER.newProducerBuilder()
                         .setClientConfiguration(configuration)
                         .setTopics(history.topic)
-                        .setTransactionChecker(
-                                message ->
-                                        History.commits(number(message))
-                                                ? TransactionResolution.COMMIT
-                                                : TransactionResolution.ROLLBACK);
+                        .setTransactionChecker(message ->
+                                History.commits(number(message))
+                                        ? TransactionResolution.COMMIT
+                                        : TransactionResolution.ROLLBACK);
         Producer producer = insist(builder::build);
         history.startSending(number -> send(producer, number), pauseMs);
     }

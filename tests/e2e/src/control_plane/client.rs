@@ -167,7 +167,7 @@ impl Client {
 
     /// Returns and clears the API server's warnings, such as deprecated fields and Pod Security violations.
     pub fn take_warnings(&self) -> Vec<String> {
-        self.warnings.lock().map(|mut warnings| std::mem::take(&mut *warnings)).unwrap_or_default()
+        self.warnings.lock().map_or_default(|mut warnings| std::mem::take(&mut *warnings))
     }
 
     /// Sends a request and parses the JSON response. An unsuccessful HTTP status becomes an `ApiError`.
@@ -187,7 +187,7 @@ impl Client {
 
     /// Sends a request and returns the raw response. `body` is the content type and the JSON content.
     fn send_request(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
-        let bytes = body.map(|(_, json)| json.to_string().into_bytes()).unwrap_or_default();
+        let bytes = body.map_or_default(|(_, json)| json.to_string().into_bytes());
         let mut request = Request::builder()
             .method(method)
             .uri(format!("{}{path}", self.base_url))

@@ -75,7 +75,7 @@ fn unique_netns_name(uid: &str) -> String {
 fn hosts_file(pod: &Pod, hostname: &str, address: Ipv4Addr) -> String {
     let namespace = &pod.metadata.namespace;
     let to_fqdn = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{CLUSTER_DOMAIN}\t");
-    let fqdn_column = pod.spec.subdomain.as_ref().map(to_fqdn).unwrap_or_default();
+    let fqdn_column = pod.spec.subdomain.as_ref().map_or_default(to_fqdn);
     let mut lines = vec![
         "127.0.0.1\tlocalhost".to_owned(),
         "::1\tlocalhost ip6-localhost ip6-loopback".to_owned(),

@@ -240,7 +240,7 @@ mod tests {
     }
 
     fn chain_rules<'a>(rules: &'a Ruleset, name: &str) -> Vec<&'a str> {
-        rules.chains.get(name).map(|rules| rules.iter().map(String::as_str).collect()).unwrap_or_default()
+        rules.chains.get(name).map_or_default(|rules| rules.iter().map(String::as_str).collect())
     }
 
     #[test]

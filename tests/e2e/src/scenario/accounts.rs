@@ -128,7 +128,7 @@ fn consumer_offsets(broker: &PodSnapshot) -> Result<Map<String, Value>> {
     // A missing or invalid file counts as an empty table.
     let file = std::fs::read(store.join("config/consumerOffset.json")).unwrap_or_default();
     let mut table = loose_json::read::<Value>(&file).unwrap_or_default();
-    let mut consumer_offsets = table["offsetTable"].as_object_mut().map(std::mem::take).unwrap_or_default();
+    let mut consumer_offsets = table["offsetTable"].as_object_mut().map_or_default(std::mem::take);
     consumer_offsets.retain(|name, _| name.starts_with(TOPIC));
     Ok(consumer_offsets)
 }

@@ -436,7 +436,7 @@ mod tests {
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
         let named_tier_count = 19;
-        assert!(all.len() + named_tier_count == ALL.len());
+        assert_eq!(all.len() + named_tier_count, ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }
 }

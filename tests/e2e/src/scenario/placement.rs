@@ -93,7 +93,7 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
     Assertion::Placement.label_error(kubectl_drain(testbed, first, "120s"))?;
     traffic.await_acknowledgements()?;
-    let error_text = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
+    let error_text = kubectl_drain(testbed, second, "10s").err().map_or_default(|error| format!("{error:#}"));
     let is_blocked_by_pdb = error_text.contains("would violate the pod's disruption budget");
     Assertion::Placement
         .check(is_blocked_by_pdb, || format!("the drain of a second node was not refused: {error_text}"))?;

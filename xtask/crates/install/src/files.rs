@@ -147,6 +147,6 @@ pub fn uninstall(layout: &InstallLayout) -> Result<Vec<PathBuf>> {
 /// Returns the directories in which `helm plugin install` may have created a link to the plugin.
 fn helm_plugin_directories() -> Vec<PathBuf> {
     let output = Command::new("helm").args(["env", "HELM_PLUGINS"]).stdin(Stdio::null()).output();
-    let stdout = output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
+    let stdout = output.map_or_default(|output| String::from_utf8_lossy(&output.stdout).into_owned());
     std::env::split_paths(stdout.trim()).filter(|path| path.is_absolute()).collect()
 }

@@ -33,7 +33,7 @@ Helm's plugin directory is unchanged, because a Helm 4 plugin there disables all
 If you use only Helm 4, run this once and omit HELM_PLUGINS:
   helm plugin install {}",
         shell_quote(&layout.helm_4_plugins_dir()),
-        layout.prefix.as_ref().map(|prefix| format!(" --prefix {}", shell_quote(prefix))).unwrap_or_default(),
+        layout.prefix.as_ref().map_or_default(|prefix| format!(" --prefix {}", shell_quote(prefix))),
         shell_quote(&layout.helm_plugin_dir()),
     );
     warn_about_path(layout, links);

@@ -152,7 +152,7 @@ impl Fixture {
         let args = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
         let limits = Limits { cpu_seconds: 1, ..Limits::default() };
         let outcome = rmq_launcher::run(&engine, &module, &Invocation { args, environment: Vec::new() }, limits);
-        let text = outcome.err().map(|error| error.to_string()).unwrap_or_default();
+        let text = outcome.err().map_or_default(|error| error.to_string());
         ensure!(
             text.starts_with("the command exceeded the sandbox CPU time limit of 1 s"),
             "an infinite loop in the guest failed with `{text}`"

@@ -122,7 +122,7 @@ mod tests {
             describe_differences(&expected, &actual),
             ["b: stdout differs: byte 6, wanted \"Job\", got \"Pod\"", "c: no output", "d: unknown case",]
         );
-        assert!(describe_differences(&expected, &expected).is_empty());
+        assert_eq!(describe_differences(&expected, &expected), [] as [std::string::String; 0]);
     }
 
     #[test]

@@ -64,19 +64,18 @@ final class EventLoop implements Actions {
     @Override
     public void send(int id, String address, Request request, int timeoutMillis) {
         long deadline = now() + timeoutMillis;
-        workers.execute(
-                () -> {
-                    Response[] result = {Response.of(Response.Outcome.NO_RESPONSE)};
-                    try {
-                        // A worker that starts late must not act on a decision that is out of date.
-                        long remaining = deadline - now();
-                        if (remaining * 4 >= timeoutMillis * 3L) {
-                            result[0] = transport.call(address, request, (int) remaining);
-                        }
-                    } finally {
-                        post(() -> machine.onResponse(now(), id, result[0]));
-                    }
-                });
+        workers.execute(() -> {
+            Response[] result = {Response.of(Response.Outcome.NO_RESPONSE)};
+            try {
+                // A worker that starts late must not act on a decision that is out of date.
+                long remaining = deadline - now();
+                if (remaining * 4 >= timeoutMillis * 3L) {
+                    result[0] = transport.call(address, request, (int) remaining);
+                }
+            } finally {
+                post(() -> machine.onResponse(now(), id, result[0]));
+            }
+        });
     }
 
     @Override

@@ -59,13 +59,12 @@ final class LostResponses {
 
         GrpcRequests requests = new GrpcRequests();
         Object next = requests.receiver();
-        requests.wrap(
-                (proxy, method, arguments) -> {
-                    if (arguments != null && context.isInstance(arguments[0])) {
-                        responses.onRequest(address.invoke(arguments[0]), EventLoop.now());
-                    }
-                    return ProxyInternals.passOn(next, method, arguments);
-                });
+        requests.wrap((proxy, method, arguments) -> {
+            if (arguments != null && context.isInstance(arguments[0])) {
+                responses.onRequest(address.invoke(arguments[0]), EventLoop.now());
+            }
+            return ProxyInternals.passOn(next, method, arguments);
+        });
         ProxyInternals.wrap(
                 activity,
                 ofProcessor,

@@ -100,10 +100,8 @@ final class OffsetSync {
                     local.remove(key);
                     Map<String, Json> offsets = queues.members();
                     offsets.keySet()
-                            .removeIf(
-                                    queue ->
-                                            offsets.get(queue).number(-1)
-                                                    == own.get(queue).number(-1));
+                            .removeIf(queue ->
+                                    offsets.get(queue).number(-1) == own.get(queue).number(-1));
                     if (!offsets.isEmpty() && key.contains("@")) {
                         differences.put(key, Json.write(offsets));
                     }

@@ -23,12 +23,11 @@ final class DeadLetters {
     /** A letter is read once every group that reads its topic has passed it. */
     void scan(Readers readers, Map<String, Map<Integer, Long>> offsets, Set<String> topics) {
         Map<String, Long> slowest = new HashMap<>();
-        offsets.forEach(
-                (key, queues) -> {
-                    if (key.startsWith(Readers.DEAD_LETTERS)) {
-                        slowest.merge(Readers.topic(key), queues.getOrDefault(0, 0L), Math::min);
-                    }
-                });
+        offsets.forEach((key, queues) -> {
+            if (key.startsWith(Readers.DEAD_LETTERS)) {
+                slowest.merge(Readers.topic(key), queues.getOrDefault(0, 0L), Math::min);
+            }
+        });
         unread.clear();
         copied.entrySet().removeIf(topic -> topic.getValue() > broker.maxOffset(topic.getKey(), 0));
         for (String topic : topics) {

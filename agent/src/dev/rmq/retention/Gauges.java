@@ -48,9 +48,8 @@ final class Gauges {
                 "rmq_dead_letters",
                 "Dead letters that are neither read nor discarded",
                 (cleaner, gauge) ->
-                        cleaner.deadLetterCounts.forEach(
-                                (group, count) ->
-                                        gauge.record(count, Attributes.of(GROUP, group))));
+                        cleaner.deadLetterCounts.forEach((group, count) ->
+                                gauge.record(count, Attributes.of(GROUP, group))));
         ofMaster(
                 "rmq_open_transaction_seconds",
                 "Age of the oldest transaction that a check has not ended",
@@ -66,12 +65,11 @@ final class Gauges {
             BiConsumer<Cleaner, ObservableDoubleMeasurement> reader) {
         meter.gaugeBuilder(name)
                 .setDescription(description)
-                .buildWithCallback(
-                        gauge -> {
-                            Cleaner cleaner = retention.cleaner;
-                            if (cleaner != null) {
-                                reader.accept(cleaner, gauge);
-                            }
-                        });
+                .buildWithCallback(gauge -> {
+                    Cleaner cleaner = retention.cleaner;
+                    if (cleaner != null) {
+                        reader.accept(cleaner, gauge);
+                    }
+                });
     }
 }

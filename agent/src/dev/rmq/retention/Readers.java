@@ -98,16 +98,15 @@ final class Readers {
 
         Map<String, Map<Integer, Long>> result = new HashMap<>();
         Map<String, Boolean> isAnyHeld = new HashMap<>();
-        offsets.forEach(
-                (key, queues) -> {
-                    boolean isHeld = topics.containsKey(topic(key)) && isHolding(key);
-                    if (!topic(key).equals(RETRY + group(key))) {
-                        isAnyHeld.merge(group(key), isHeld, Boolean::logicalOr);
-                        if (isHeld) {
-                            result.put(key, queues);
-                        }
-                    }
-                });
+        offsets.forEach((key, queues) -> {
+            boolean isHeld = topics.containsKey(topic(key)) && isHolding(key);
+            if (!topic(key).equals(RETRY + group(key))) {
+                isAnyHeld.merge(group(key), isHeld, Boolean::logicalOr);
+                if (isHeld) {
+                    result.put(key, queues);
+                }
+            }
+        });
         Set<String> own = new HashSet<>(result.keySet());
         own.removeIf(key -> key.startsWith("%"));
         holding = own;
@@ -160,20 +159,19 @@ final class Readers {
         usedAt.keySet().retainAll(offsets.keySet());
         groupRequestAt.values().removeIf(time -> now - time > SILENCE_MS);
 
-        offsets.forEach(
-                (key, queues) -> {
-                    if (key.startsWith(RETRY) || isDiscard(key)) {
-                        return;
-                    }
-                    long sum = sum(queues);
-                    if (releases.offsets.getOrDefault(key, sum) < sum) {
-                        releases.offsets.remove(key);
-                    }
-                    if (isUnsubscribed(key, now, offsets)
-                            || releases.isUpgrade && hasLostMessages(key, queues)) {
-                        releases.offsets.putIfAbsent(key, sum);
-                    }
-                });
+        offsets.forEach((key, queues) -> {
+            if (key.startsWith(RETRY) || isDiscard(key)) {
+                return;
+            }
+            long sum = sum(queues);
+            if (releases.offsets.getOrDefault(key, sum) < sum) {
+                releases.offsets.remove(key);
+            }
+            if (isUnsubscribed(key, now, offsets)
+                    || releases.isUpgrade && hasLostMessages(key, queues)) {
+                releases.offsets.putIfAbsent(key, sum);
+            }
+        });
         releases.isUpgrade = false;
     }
 

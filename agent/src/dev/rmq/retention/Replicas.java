@@ -30,12 +30,11 @@ final class Replicas {
     /** Returns the fresh reports, by Pod name. */
     Map<String, Disk> disks(long now) {
         Map<String, Disk> disks = new ConcurrentHashMap<>();
-        reports.forEach(
-                (replica, report) -> {
-                    if (now - report.time < FRESH_MS) {
-                        disks.put(replica, report.disk);
-                    }
-                });
+        reports.forEach((replica, report) -> {
+            if (now - report.time < FRESH_MS) {
+                disks.put(replica, report.disk);
+            }
+        });
         return disks;
     }
 

@@ -211,15 +211,14 @@ final class GuardedHaService extends AutoSwitchHAService implements Replication 
 
     @Override
     public void registerSyncStateSetChangedListener(Consumer<Set<Long>> reporter) {
-        super.registerSyncStateSetChangedListener(
-                queued -> {
-                    isReportQueued.set(false);
-                    // The queued set is outdated: it can add a replica that lacks messages.
-                    Set<Long> proposal = electable.expand(connected(), getLocalBrokerId());
-                    if (!electable.isConfirmed(proposal)) {
-                        reporter.accept(proposal);
-                    }
-                });
+        super.registerSyncStateSetChangedListener(queued -> {
+            isReportQueued.set(false);
+            // The queued set is outdated: it can add a replica that lacks messages.
+            Set<Long> proposal = electable.expand(connected(), getLocalBrokerId());
+            if (!electable.isConfirmed(proposal)) {
+                reporter.accept(proposal);
+            }
+        });
         // A report from before this registration has reached no listener.
         isReportQueued.set(false);
     }

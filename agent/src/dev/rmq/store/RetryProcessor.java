@@ -88,10 +88,8 @@ final class RetryProcessor implements NettyRequestProcessor, RPCHook {
         }
         replication
                 .confirm(epoch)
-                .thenAccept(
-                        isSafe ->
-                                Responses.send(
-                                        context, request, isSafe ? response : unavailable()));
+                .thenAccept(isSafe ->
+                        Responses.send(context, request, isSafe ? response : unavailable()));
         return null;
     }
 

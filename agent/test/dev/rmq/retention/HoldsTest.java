@@ -118,13 +118,12 @@ public class HoldsTest {
 
         private void send(String topic) {
             long position = broker.append(topic, random.nextInt(broker.topics.get(topic)));
-            unread.forEach(
-                    (key, positions) -> {
-                        if (Readers.topic(key).equals(topic)
-                                && broker.wants(Readers.group(key), position)) {
-                            positions.add(position);
-                        }
-                    });
+            unread.forEach((key, positions) -> {
+                if (Readers.topic(key).equals(topic)
+                        && broker.wants(Readers.group(key), position)) {
+                    positions.add(position);
+                }
+            });
         }
 
         /** A group that joins starts at the end. Like a lite pull consumer, it commits no skip. */

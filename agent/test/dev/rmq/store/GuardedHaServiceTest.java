@@ -30,12 +30,11 @@ public class GuardedHaServiceTest {
         Semaphore started = new Semaphore(0);
         Semaphore answers = new Semaphore(0);
         AtomicInteger reports = new AtomicInteger();
-        service.registerSyncStateSetChangedListener(
-                proposal -> {
-                    reports.incrementAndGet();
-                    started.release();
-                    answers.acquireUninterruptibly();
-                });
+        service.registerSyncStateSetChangedListener(proposal -> {
+            reports.incrementAndGet();
+            started.release();
+            answers.acquireUninterruptibly();
+        });
 
         service.notifySyncStateSetChanged(Collections.singleton(2L));
         service.maybeExpandInSyncStateSet(2L, 0);

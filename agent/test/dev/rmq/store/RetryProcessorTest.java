@@ -55,12 +55,11 @@ public class RetryProcessorTest implements NettyRequestProcessor {
         config.setListenPort(0);
         server = new NettyRemotingServer(config);
         new RetryProcessor(this, replication).register(server);
-        server.setRequestPipeline(
-                (context, request) -> {
-                    if (outcome == Outcome.DENIED) {
-                        throw new AbortProcessException(ResponseCode.NO_PERMISSION, "denied");
-                    }
-                });
+        server.setRequestPipeline((context, request) -> {
+            if (outcome == Outcome.DENIED) {
+                throw new AbortProcessException(ResponseCode.NO_PERMISSION, "denied");
+            }
+        });
         server.start();
         client.start();
     }

@@ -47,5 +47,5 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         rationale::annotate(object).into_iter().map(locate).collect()
     };
     let manifests = pipeline::render(sources, &inputs, &release, &[request.object]);
-    manifests.map(|manifests| Response { reasons: manifests.objects.first().map(reasons_for).unwrap_or_default() })
+    manifests.map(|manifests| Response { reasons: manifests.objects.first().map_or_default(reasons_for) })
 }

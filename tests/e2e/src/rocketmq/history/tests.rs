@@ -98,6 +98,6 @@ fn a_consumer_stalls_only_while_the_cluster_serves() {
 #[test]
 fn a_send_that_began_before_an_outage_is_not_written_during_it() {
     let mut history = timed("normal", &[(12, "acknowledged", 1), (41, "acknowledged", 2)]);
-    assert!(history.topics_written_during(&(10_000..40_000)).unwrap().is_empty());
+    assert_eq!(history.topics_written_during(&(10_000..40_000)).unwrap(), [] as [std::string::String; 0]);
     assert_eq!(history.topics_written_during(&(10_000..42_000)).unwrap(), ["normal"]);
 }

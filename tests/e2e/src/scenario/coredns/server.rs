@@ -77,7 +77,7 @@ impl Server {
             std::fs::write(dir.join(path), text)?;
         }
         std::fs::write(network_files.join("hosts"), "127.0.0.1\tlocalhost\n")?;
-        let resolv_conf = upstream.map(|address| format!("nameserver {address}\n")).unwrap_or_default();
+        let resolv_conf = upstream.map_or_default(|address| format!("nameserver {address}\n"));
         std::fs::write(network_files.join("resolv.conf"), resolv_conf)?;
         std::fs::write(account.join("token"), ADMIN_TOKEN)?;
         std::fs::copy(testbed.control_plane.certificate_path(), account.join("ca.crt"))

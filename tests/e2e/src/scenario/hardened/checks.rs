@@ -254,7 +254,7 @@ impl HardenedChart {
         check_clean_stop(release, &master, begin.elapsed(), measured)?;
         traffic.await_acknowledgements()?;
         let drain_error = kubectl_drain(testbed, other_node, "3s").err();
-        let rejected = drain_error.map(|error| format!("{error:#}")).unwrap_or_default();
+        let rejected = drain_error.map_or_default(|error| format!("{error:#}"));
         let is_blocked = rejected.contains("would violate the pod's disruption budget");
         Assertion::Budget.check(is_blocked, || format!("the drain of a second node was not refused: {rejected}"))?;
         testbed.restore_nodes()?;

@@ -154,11 +154,10 @@ public final class Client implements Transport {
     private boolean start(String address, Connection connection, long deadline)
             throws InterruptedException {
         Future<?> handshake =
-                executor.submit(
-                        () -> {
-                            connection.start(tls);
-                            return null;
-                        });
+                executor.submit(() -> {
+                    connection.start(tls);
+                    return null;
+                });
         if (await(handshake, remaining(deadline))) {
             return true;
         }
@@ -168,15 +167,14 @@ public final class Client implements Transport {
             connection.close();
             return false;
         }
-        executor.submit(
-                () -> {
-                    if (await(handshake, MAX_HANDSHAKE_MS)) {
-                        release(address, connection);
-                    } else {
-                        connection.close();
-                    }
-                    return slowHandshakes.remove(address);
-                });
+        executor.submit(() -> {
+            if (await(handshake, MAX_HANDSHAKE_MS)) {
+                release(address, connection);
+            } else {
+                connection.close();
+            }
+            return slowHandshakes.remove(address);
+        });
         return false;
     }
 

@@ -65,11 +65,10 @@ final class Broker {
         }
         log = LogSample.from(stats, servers.tasks.elapsed());
         long later = servers.tasks.elapsed() + servers.timing.sampleInterval;
-        servers.tasks.start(
-                () -> {
-                    servers.tasks.sleepUntil(later);
-                    laterStats = askStats();
-                });
+        servers.tasks.start(() -> {
+            servers.tasks.sleepUntil(later);
+            laterStats = askStats();
+        });
         if (isVersion5() && !setting("enableDLegerCommitLog").equals("true")) {
             ha = servers.ask(new Call(address, Query.GET_BROKER_HA_STATUS), Broker::readHa);
         }

@@ -40,17 +40,16 @@ final class ClientReport {
     List<Object> queuesOn(String brokerGroup) {
         List<Object> queues = new ArrayList<>();
         assigned.getOrDefault(brokerGroup, Collections.emptyMap())
-                .forEach(
-                        (topic, ids) -> {
-                            for (long id : new TreeSet<>(ids)) {
-                                queues.add(
-                                        new Fields()
-                                                .with("topic", topic)
-                                                .with("brokerGroup", brokerGroup)
-                                                .with("queue", id)
-                                                .members);
-                            }
-                        });
+                .forEach((topic, ids) -> {
+                    for (long id : new TreeSet<>(ids)) {
+                        queues.add(
+                                new Fields()
+                                        .with("topic", topic)
+                                        .with("brokerGroup", brokerGroup)
+                                        .with("queue", id)
+                                        .members);
+                    }
+                });
         return queues;
     }
 }

@@ -147,17 +147,16 @@ public final class Collector {
 
     private void askEachServer(String name, Consumer<String> ask) {
         Tasks tasks = servers.tasks;
-        tasks.start(
-                () -> {
-                    Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
-                    for (String address :
-                            Tasks.await(
-                                    addresses,
-                                    servers.timing.timeout / 3,
-                                    Collections.singletonList(name))) {
-                        tasks.start(() -> ask.accept(address));
-                    }
-                });
+        tasks.start(() -> {
+            Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
+            for (String address :
+                    Tasks.await(
+                            addresses,
+                            servers.timing.timeout / 3,
+                            Collections.singletonList(name))) {
+                tasks.start(() -> ask.accept(address));
+            }
+        });
     }
 
     /** A proxy has no status request. Its rejection of this one shows that it is running. */
@@ -185,30 +184,24 @@ public final class Collector {
     private List<Object> readGroups(Response response) {
         List<Object> groups = new ArrayList<>();
         new TreeMap<>(Fields.required(response.json().get("brokerAddrTable")).members())
-                .forEach(
-                        (name, group) -> {
-                            String cluster = Fields.required(group.get("cluster")).text("");
-                            if (settings.isOtherCluster(cluster)
-                                    && !settings.expectedGroups.containsKey(name)) {
-                                return;
-                            }
-                            Json addresses = Fields.required(group.get("brokerAddrs"));
-                            addresses
-                                    .members()
-                                    .forEach(
-                                            (id, address) ->
-                                                    addBroker(
-                                                            address.text(""),
-                                                            cluster,
-                                                            name,
-                                                            id.equals("0")));
-                            groups.add(
-                                    new Fields()
-                                            .with("cluster", cluster)
-                                            .with("name", name)
-                                            .with("brokers", addresses)
-                                            .members);
-                        });
+                .forEach((name, group) -> {
+                    String cluster = Fields.required(group.get("cluster")).text("");
+                    if (settings.isOtherCluster(cluster)
+                            && !settings.expectedGroups.containsKey(name)) {
+                        return;
+                    }
+                    Json addresses = Fields.required(group.get("brokerAddrs"));
+                    addresses
+                            .members()
+                            .forEach((id, address) ->
+                                    addBroker(address.text(""), cluster, name, id.equals("0")));
+                    groups.add(
+                            new Fields()
+                                    .with("cluster", cluster)
+                                    .with("name", name)
+                                    .with("brokers", addresses)
+                                    .members);
+                });
         return groups;
     }
 
@@ -221,20 +214,18 @@ public final class Collector {
                 firstSamples.computeIfAbsent(
                         address,
                         key ->
-                                servers.tasks.start(
-                                        () -> {
-                                            broker.sample();
-                                            controllers.discover(broker);
-                                        }));
+                                servers.tasks.start(() -> {
+                                    broker.sample();
+                                    controllers.discover(broker);
+                                }));
         if (isMaster && !broker.isListedAsMaster()) {
             broker.hasConsumerStats = false;
-            servers.tasks.start(
-                    () -> {
-                        firstSample.join();
-                        if (servers.hasResponded(address)) {
-                            new ConsumerScan(servers, broker, consumerGroups).run();
-                        }
-                    });
+            servers.tasks.start(() -> {
+                firstSample.join();
+                if (servers.hasResponded(address)) {
+                    new ConsumerScan(servers, broker, consumerGroups).run();
+                }
+            });
         }
     }
 }

@@ -128,17 +128,14 @@ final class ConsumerScan {
         view.queues.forEach(queue -> topics.put(queue.topic, queue));
         boolean mayUseProxy =
                 master.isVersion5() && view.connections != null && view.connections.isEmpty();
-        topics.forEach(
-                (topic, queue) -> {
-                    servers.ask(
-                            call(Query.QUERY_CONSUME_TIME_SPAN)
-                                    .forGroup(view.name)
-                                    .with("topic", topic),
-                            response -> readTimeSpans(view, topic, response));
-                    if (mayUseProxy && !view.hasUnregisteredConsumer) {
-                        findUnregisteredConsumer(view, queue);
-                    }
-                });
+        topics.forEach((topic, queue) -> {
+            servers.ask(
+                    call(Query.QUERY_CONSUME_TIME_SPAN).forGroup(view.name).with("topic", topic),
+                    response -> readTimeSpans(view, topic, response));
+            if (mayUseProxy && !view.hasUnregisteredConsumer) {
+                findUnregisteredConsumer(view, queue);
+            }
+        });
     }
 
     private static GroupView readTimeSpans(GroupView view, String topic, Response response) {
@@ -254,10 +251,8 @@ final class ConsumerScan {
         long limit = System.currentTimeMillis() - millis;
         return (view.hasUnregisteredConsumer || !view.clientIds().isEmpty())
                 && view.queues.stream()
-                        .anyMatch(
-                                queue ->
-                                        queue.oldestUnconsumed != null
-                                                && queue.oldestUnconsumed < limit);
+                        .anyMatch(queue ->
+                                queue.oldestUnconsumed != null && queue.oldestUnconsumed < limit);
     }
 
     private static List<GroupView> readProgress(List<GroupView> views, Response response) {

@@ -56,24 +56,21 @@ final class Controllers {
                 metadata.computeIfAbsent(
                         address,
                         key ->
-                                servers.tasks.detach(
-                                        () ->
-                                                servers.sendBalanced(
-                                                        address,
-                                                        Query.CONTROLLER_GET_METADATA_INFO)));
-        servers.tasks.start(
-                () -> {
-                    Json fields = pending.join().response.fields;
-                    Set<String> peers = peers(fields);
-                    peers.forEach(peer -> visit(broker, peer));
-                    // Behind a Service, the next request could reach a follower.
-                    if (isLeader(fields) && (peers.isEmpty() || peers.contains(address))) {
-                        String body = Json.write(Collections.singleton(broker.group));
-                        servers.ask(
-                                new Call(address, Query.CONTROLLER_GET_SYNC_STATE_DATA, body),
-                                response -> readSyncState(broker, response));
-                    }
-                });
+                                servers.tasks.detach(() ->
+                                        servers.sendBalanced(
+                                                address, Query.CONTROLLER_GET_METADATA_INFO)));
+        servers.tasks.start(() -> {
+            Json fields = pending.join().response.fields;
+            Set<String> peers = peers(fields);
+            peers.forEach(peer -> visit(broker, peer));
+            // Behind a Service, the next request could reach a follower.
+            if (isLeader(fields) && (peers.isEmpty() || peers.contains(address))) {
+                String body = Json.write(Collections.singleton(broker.group));
+                servers.ask(
+                        new Call(address, Query.CONTROLLER_GET_SYNC_STATE_DATA, body),
+                        response -> readSyncState(broker, response));
+            }
+        });
     }
 
     private static boolean isLeader(Json fields) {

@@ -78,15 +78,14 @@ final class Servers {
         do {
             int remaining = (int) Math.max(1, deadline - tasks.elapsed());
             CompletableFuture<Call> attempt =
-                    tasks.detach(
-                            () -> {
-                                Call call = new Call(address, query);
-                                send(call, remaining);
-                                if (call.isAnswered()) {
-                                    answered.complete(call);
-                                }
-                                return call;
-                            });
+                    tasks.detach(() -> {
+                        Call call = new Call(address, query);
+                        send(call, remaining);
+                        if (call.isAnswered()) {
+                            answered.complete(call);
+                        }
+                        return call;
+                    });
             attempts.add(attempt);
             Tasks.await(CompletableFuture.anyOf(attempt, answered), timing.timeout / 8, null);
         } while (!answered.isDone() && attempts.size() < MAX_ATTEMPTS);

@@ -114,13 +114,12 @@ public class CoordinatorTest {
         cases.put(
                 "the master responds",
                 s -> s.respond("n0:9876", GET_KV_CONFIG, value("b2:10911:7,b1:10911:1")));
-        cases.forEach(
-                (name, change) -> {
-                    loseMaster();
-                    change.accept(servers);
-                    servers.run(10_000);
-                    assertEquals(name, 0, servers.sent(CONTROLLER_ELECT_MASTER).size());
-                });
+        cases.forEach((name, change) -> {
+            loseMaster();
+            change.accept(servers);
+            servers.run(10_000);
+            assertEquals(name, 0, servers.sent(CONTROLLER_ELECT_MASTER).size());
+        });
         loseMaster("election");
         servers.run(10_000);
         assertEquals(0, servers.sent(CONTROLLER_ELECT_MASTER).size());

@@ -84,15 +84,14 @@ public class ClientTest {
     public void sendsTheRequestAndDecodesTheResponse() throws Exception {
         CompletableFuture<Peer> received = new CompletableFuture<>();
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.readRequest();
-                            received.complete(peer);
-                            String members =
-                                    "\"code\":22,\"remark\":\"not"
-                                            + " found\",\"extFields\":{\"offset\":\"7\"}";
-                            peer.write(peer.response(members, "响应".getBytes(UTF_8)));
-                        });
+                serve(peer -> {
+                    peer.readRequest();
+                    received.complete(peer);
+                    String members =
+                            "\"code\":22,\"remark\":\"not"
+                                    + " found\",\"extFields\":{\"offset\":\"7\"}";
+                    peer.write(peer.response(members, "响应".getBytes(UTF_8)));
+                });
 
         Response response = call(server, new Request(14, "请求").with("topic", "订单"), LONG_MS);
 
@@ -173,21 +172,15 @@ public class ClientTest {
     @Test
     public void readsAResponseWithABinaryHeader() throws Exception {
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.readRequest();
-                            ByteBuffer frame =
-                                    ByteBuffer.allocate(44).putInt(40).putInt(1 << 24 | 32);
-                            frame.putShort((short) 22).put((byte) 0).putShort((short) 500);
-                            frame.putInt((int) peer.header.get("opaque").number(-1)).putInt(1);
-                            frame.putInt(3).put("why".getBytes(UTF_8));
-                            frame.putInt(8)
-                                    .putShort((short) 1)
-                                    .put((byte) 'k')
-                                    .putInt(1)
-                                    .put((byte) 'v');
-                            peer.write(frame.put("body".getBytes(UTF_8)).array());
-                        });
+                serve(peer -> {
+                    peer.readRequest();
+                    ByteBuffer frame = ByteBuffer.allocate(44).putInt(40).putInt(1 << 24 | 32);
+                    frame.putShort((short) 22).put((byte) 0).putShort((short) 500);
+                    frame.putInt((int) peer.header.get("opaque").number(-1)).putInt(1);
+                    frame.putInt(3).put("why".getBytes(UTF_8));
+                    frame.putInt(8).putShort((short) 1).put((byte) 'k').putInt(1).put((byte) 'v');
+                    peer.write(frame.put("body".getBytes(UTF_8)).array());
+                });
 
         Response response = call(server, PING, LONG_MS);
         assertEquals("rejected the request (code 22): why", response.problem());
@@ -198,18 +191,15 @@ public class ClientTest {
     @Test
     public void skipsServerRequestsAndResponsesToOtherRequests() throws Exception {
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.readRequest();
-                            peer.write(
-                                    MockServer.frame(
-                                            "{\"flag\":2,\"opaque\":"
-                                                    + peer.header.get("opaque")
-                                                    + "}",
-                                            new byte[1]));
-                            peer.write(MockServer.frame("{\"flag\":1,\"opaque\":-7}", new byte[1]));
-                            peer.write(peer.response("\"code\":0", peer.body));
-                        });
+                serve(peer -> {
+                    peer.readRequest();
+                    peer.write(
+                            MockServer.frame(
+                                    "{\"flag\":2,\"opaque\":" + peer.header.get("opaque") + "}",
+                                    new byte[1]));
+                    peer.write(MockServer.frame("{\"flag\":1,\"opaque\":-7}", new byte[1]));
+                    peer.write(peer.response("\"code\":0", peer.body));
+                });
 
         assertEchoes(server, "mine");
     }
@@ -254,15 +244,14 @@ public class ClientTest {
     @Test
     public void aTricklingResponseTimesOut() throws Exception {
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.echoOnce();
-                            peer.readRequest();
-                            for (byte next : peer.response("\"code\":0", new byte[100_000])) {
-                                peer.write(new byte[] {next});
-                                Thread.sleep(10);
-                            }
-                        });
+                serve(peer -> {
+                    peer.echoOnce();
+                    peer.readRequest();
+                    for (byte next : peer.response("\"code\":0", new byte[100_000])) {
+                        peer.write(new byte[] {next});
+                        Thread.sleep(10);
+                    }
+                });
         assertEchoes(server, "first");
 
         assertEquals(Outcome.NO_RESPONSE, call(server, PING, SHORT_MS).outcome);
@@ -274,14 +263,13 @@ public class ClientTest {
         CountDownLatch resume = new CountDownLatch(1);
         AtomicBoolean isFirst = new AtomicBoolean(true);
         MockServer server =
-                serve(
-                        peer -> {
-                            // Later connections never finish their handshakes.
-                            if (isFirst.getAndSet(false)) {
-                                resume.await();
-                                peer.echo();
-                            }
-                        });
+                serve(peer -> {
+                    // Later connections never finish their handshakes.
+                    if (isFirst.getAndSet(false)) {
+                        resume.await();
+                        peer.echo();
+                    }
+                });
         assertEquals(Outcome.NO_RESPONSE, call(server, PING, SHORT_MS).outcome);
         resume.countDown();
 
@@ -295,11 +283,10 @@ public class ClientTest {
     @Test
     public void aResponseAboveTheLimitIsReportedWithItsSize() throws Exception {
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.readRequest();
-                            peer.write(lengths((16 << 20) + 1, 2));
-                        });
+                serve(peer -> {
+                    peer.readRequest();
+                    peer.write(lengths((16 << 20) + 1, 2));
+                });
 
         Response response = call(server, PING, LONG_MS);
         assertFalse(response.isSuccess());
@@ -319,11 +306,10 @@ public class ClientTest {
         };
         for (byte[] frame : frames) {
             MockServer server =
-                    serve(
-                            peer -> {
-                                peer.readRequest();
-                                peer.write(frame);
-                            });
+                    serve(peer -> {
+                        peer.readRequest();
+                        peer.write(frame);
+                    });
 
             assertEquals(Outcome.NO_RESPONSE, call(server, PING, LONG_MS).outcome);
         }
@@ -332,13 +318,12 @@ public class ClientTest {
     @Test
     public void aTruncatedResponseIsNotReturned() throws Exception {
         MockServer server =
-                serve(
-                        peer -> {
-                            peer.readRequest();
-                            byte[] response = peer.response("\"code\":0", new byte[10]);
-                            peer.write(Arrays.copyOf(response, response.length - 1));
-                            peer.close();
-                        });
+                serve(peer -> {
+                    peer.readRequest();
+                    byte[] response = peer.response("\"code\":0", new byte[10]);
+                    peer.write(Arrays.copyOf(response, response.length - 1));
+                    peer.close();
+                });
 
         assertEquals(Outcome.NO_RESPONSE, call(server, PING, LONG_MS).outcome);
     }

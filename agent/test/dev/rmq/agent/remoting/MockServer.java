@@ -47,11 +47,10 @@ final class MockServer {
             while (true) {
                 Peer peer = new Peer(listener.accept(), tls);
                 accepted.add(peer);
-                executor.submit(
-                        () -> {
-                            script.run(peer);
-                            return null;
-                        });
+                executor.submit(() -> {
+                    script.run(peer);
+                    return null;
+                });
             }
         } catch (IOException closed) {
             // The test has closed the listener.

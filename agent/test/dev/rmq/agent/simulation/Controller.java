@@ -121,51 +121,49 @@ final class Controller extends Jvm {
 
     /** A broker that knows no live master asks for an election. */
     void electIfNeeded(Consumer<SyncState> reply) {
-        raft.write(
-                () -> {
-                    Broker winner = choose();
-                    if (winner != null && winner != raft.state.master) {
-                        elect(winner, false);
-                        notifyBrokers();
-                    }
-                    reply.accept(winner == null ? null : raft.state);
-                });
+        raft.write(() -> {
+            Broker winner = choose();
+            if (winner != null && winner != raft.state.master) {
+                elect(winner, false);
+                notifyBrokers();
+            }
+            reply.accept(winner == null ? null : raft.state);
+        });
     }
 
     void alterSyncStateSet(SyncState proposal, Consumer<SyncState> reply) {
-        raft.write(
-                () -> {
-                    SyncState old = raft.state;
-                    boolean isValid =
-                            proposal.master == old.master
-                                    && proposal.masterEpoch == old.masterEpoch
-                                    && proposal.membersEpoch == old.membersEpoch
-                                    && proposal.members != old.members
-                                    && proposal.contains(old.master);
-                    if (isValid
-                            && !cluster.brokers.stream()
-                                    .filter(proposal::contains)
-                                    .allMatch(this::isActive)) {
-                        reply.accept(NOT_ALIVE);
-                        return;
-                    }
-                    if (isValid) {
-                        raft.state =
-                                new SyncState(
-                                        old.master,
-                                        old.masterEpoch,
-                                        proposal.members,
-                                        old.membersEpoch + 1);
-                        trace(
-                                "SyncStateSet "
-                                        + Arrays.toString(
-                                                cluster.brokers.stream()
-                                                        .filter(proposal::contains)
-                                                        .toArray()));
-                        cluster.invariants.checkElectable();
-                    }
-                    reply.accept(isValid ? raft.state : null);
-                });
+        raft.write(() -> {
+            SyncState old = raft.state;
+            boolean isValid =
+                    proposal.master == old.master
+                            && proposal.masterEpoch == old.masterEpoch
+                            && proposal.membersEpoch == old.membersEpoch
+                            && proposal.members != old.members
+                            && proposal.contains(old.master);
+            if (isValid
+                    && !cluster.brokers.stream()
+                            .filter(proposal::contains)
+                            .allMatch(this::isActive)) {
+                reply.accept(NOT_ALIVE);
+                return;
+            }
+            if (isValid) {
+                raft.state =
+                        new SyncState(
+                                old.master,
+                                old.masterEpoch,
+                                proposal.members,
+                                old.membersEpoch + 1);
+                trace(
+                        "SyncStateSet "
+                                + Arrays.toString(
+                                        cluster.brokers.stream()
+                                                .filter(proposal::contains)
+                                                .toArray()));
+                cluster.invariants.checkElectable();
+            }
+            reply.accept(isValid ? raft.state : null);
+        });
     }
 
     @Override

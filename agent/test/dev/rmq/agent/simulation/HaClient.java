@@ -152,11 +152,9 @@ final class HaClient {
                         + (tail.isEmpty() ? "" : ", truncating " + tail.size() + " messages"));
         SyncState current = broker.cluster.raft.state;
         if (isAddressFromAgent && current.contains(broker) && current.master != sender.source) {
-            tail.forEach(
-                    message ->
-                            broker.cluster.ledger.blame(
-                                    message,
-                                    "an agent connected " + broker + " to " + sender.source));
+            tail.forEach(message ->
+                    broker.cluster.ledger.blame(
+                            message, "an agent connected " + broker + " to " + sender.source));
         }
         tail.clear();
         bytes++;

@@ -337,9 +337,8 @@ final class HaService {
     }
 
     void closeConnections() {
-        connections.forEach(
-                connection ->
-                        connection.toReplica.send(() -> connection.client.onClose(connection)));
+        connections.forEach(connection ->
+                connection.toReplica.send(() -> connection.client.onClose(connection)));
         connections.clear();
         confirmOffset = Math.min(confirmOffset, broker.log.size());
     }

@@ -117,10 +117,8 @@ final class Schedule {
         long choices = random.nextLong();
         lastFaultAt = at;
         faults.add(fault);
-        injections.add(
-                cluster ->
-                        cluster.scheduler.after(
-                                at, new Injection(cluster, fault, millis, choices)::start));
+        injections.add(cluster ->
+                cluster.scheduler.after(at, new Injection(cluster, fault, millis, choices)::start));
         return this;
     }
 
@@ -142,11 +140,10 @@ final class Schedule {
         int at = lastFaultAt;
         long choices = random.nextLong();
         faults.add(fault);
-        injections.add(
-                cluster -> {
-                    Injection injection = new Injection(cluster, fault, millis, choices);
-                    cluster.scheduler.after(at, () -> cluster.atJoin.add(injection));
-                });
+        injections.add(cluster -> {
+            Injection injection = new Injection(cluster, fault, millis, choices);
+            cluster.scheduler.after(at, () -> cluster.atJoin.add(injection));
+        });
         return this;
     }
 
