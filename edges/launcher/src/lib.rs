@@ -2,7 +2,7 @@
 //! launcher's directory.
 //!
 //! **Invariant:** the accessible paths and the kubectl calls of `--live` are derived from the invocation alone, before
-//! the guest runs. The guest has no imports for the network, processes or clocks.
+//! the guest runs. The guest has no imports for the network or processes, and its clock stands still.
 
 mod args;
 pub mod artifact;

@@ -61,6 +61,14 @@ fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
             Ok(())
         })
     })?;
+    // The guest links this import, but its output must not depend on the time.
+    linker.func_wrap(
+        WASI_MODULE_NAME,
+        "clock_time_get",
+        |context: Context, _clock: u32, _precision: u64, offset: u32| {
+            with_memory(context, |_, memory| memory.write(offset, &0_u64.to_le_bytes()))
+        },
+    )?;
     linker.func_wrap(WASI_MODULE_NAME, "proc_exit", |code: u32| -> Result<()> { Err(Exit(code).into()) })?;
     Ok(())
 }

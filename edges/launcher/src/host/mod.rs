@@ -1,6 +1,7 @@
 //! The host side of WASI preview 1, limited to the functions that `rmq` uses.
 //!
-//! There are no clock, socket or process functions. A guest that imports any other function fails to instantiate.
+//! There are no socket or process functions, and the clock always reads zero.
+//! A guest that imports any other function fails to instantiate.
 
 mod descriptors;
 pub(crate) mod errno;

@@ -40,7 +40,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /** The forwarder between two of RocketMQ's remoting servers on loopback. */
-public class ForwarderTest implements LocalBroker {
+public final class ForwarderTest implements LocalBroker {
     @Rule public final Timeout timeout = Timeout.seconds(60);
 
     private final Server old = new Server("old");

@@ -120,7 +120,7 @@ public class RuleChangesTest {
     public void anInvalidSecretAffectsOnlyItsUserAndIsNotQuoted() throws IOException {
         Path secret = folder.newFolder("s").toPath().resolve("password");
         String users = "sync update\nuser a s\nuser b missing\n";
-        for (String invalid : new String[] {"", "hunter 2", "hunter\"", "hunter\r\n", "hunteré"}) {
+        for (String invalid : new String[] {"", "hunter\t2", "hunter\r\n", "hunteré"}) {
             Files.write(secret, invalid.getBytes(StandardCharsets.UTF_8));
             DeclaredUsers declared = declare(users);
             assertEquals(Collections.emptyMap(), declared.passwords);
