@@ -37,6 +37,8 @@ console:
   nodePort: 28080
   auth:
     existingSecret: rocketmq-console-login
+    # A node port has no TLS, so use it only on a trusted network.
+    plaintext: true
 
 metrics:
   exporter:

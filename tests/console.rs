@@ -88,7 +88,10 @@ fn users_from_a_secret_keep_the_default_roles() {
 
 #[test]
 fn behind_an_ingress_tomcat_validates_the_forwarded_headers() {
-    let console = Application::new("console", &format!("{ACL}console: {{ingress: {{host: console.example.com}}}}"));
+    let console = Application::new(
+        "console",
+        &format!("{ACL}console: {{ingress: {{host: console.example.com, tlsSecret: tls}}}}"),
+    );
     assert_eq!(console.env("SERVER_FORWARDHEADERSSTRATEGY"), Some("native"));
     assert_eq!(console.env("SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES"), Some(".*"));
 }
@@ -143,7 +146,7 @@ fn only_an_exposed_dashboard_2_1_0_gets_another_index_page() {
         (&format!("service: NodePort, image: 'registry.example/dashboard:2.1.0@sha256:{digest}'"), true),
         ("service: NodePort, image: 'registry.example/dashboard:2.0.0'", false),
     ] {
-        let console = Application::new("console", &format!("{ACL}console: {{{settings}}}"));
+        let console = Application::new("console", &format!("{ACL}console: {{auth: {{plaintext: true}}, {settings}}}"));
         let locations = is_replaced.then_some("file:/etc/rmq-config/public/,classpath:/public/");
         assert_eq!(console.env(STATIC_LOCATIONS), locations, "{settings}");
         assert_eq!(console.file("/etc/rmq-config/public/index.html").is_some(), is_replaced, "{settings}");
@@ -155,6 +158,7 @@ fn user_variables_volumes_and_mounts_take_precedence() {
     let values = format!(
         "{ACL}console:
   service: NodePort
+  auth: {{plaintext: true}}
   extraEnv: [{{name: LOGGING_CONFIG, value: /a.xml}}, {{name: {STATIC_LOCATIONS}, value: /b/}}]
   extraVolumes: [{{name: rmq-config, secret: {{secretName: mine}}}}]
   extraVolumeMounts:
@@ -190,5 +194,18 @@ fn the_exporter_waits_until_every_responding_name_server_lists_a_broker() {
     for (servers, expected) in [("ready", 0), ("down;ready", 0), ("down", 3), ("empty", 3), ("ready;empty", 3)] {
         let bash = support::Invocation::new("bash", ["-c", &script]).env("NAMESRV_ADDR", servers);
         assert_eq!(bash.run_bytes().0, expected, "{servers}");
+    }
+}
+
+#[test]
+fn a_dashboard_without_a_login_listens_only_on_loopback() {
+    for (values, address) in [
+        (String::new(), Some("127.0.0.1")),
+        ("console: {auth: {open: true}}".to_owned(), None),
+        ("console: {auth: {existingSecret: users}}".to_owned(), None),
+        (ACL.to_owned(), None),
+    ] {
+        let console = Application::new("console", &format!("mode: controller\n{values}"));
+        assert_eq!(console.env("SERVER_ADDRESS"), address, "{values}");
     }
 }

@@ -9,6 +9,15 @@ pub(crate) const PROVIDER_KEY: &str = "authorizationProvider";
 /// The class of `rmq`'s ACL provider.
 pub(crate) const PROVIDER_CLASS: &str = "dev.rmq.acl.DenyByDefaultProvider";
 
+/// The JVM options with the DNS names of a server's peers, of the name servers' guests, and of all name servers.
+pub(crate) const MEMBERS_OPTION: &str = "-Drmq.members";
+pub(crate) const GUESTS_OPTION: &str = "-Drmq.guests";
+pub(crate) const NAME_SERVERS_OPTION: &str = "-Drmq.nameServers";
+
+/// The administrator's Secret in name servers and controllers.
+pub(crate) const ADMINISTRATOR_VOLUME: &str = "rmq-administrator";
+pub(crate) const ADMINISTRATOR_DIR: &str = "/run/rmq-administrator";
+
 impl Cluster {
     /// Returns `networkPolicy.clients`; `None` if every source may connect.
     pub(crate) fn allowed_clients(&self) -> Option<&Fact<Vec<AllowedClient>>> {
@@ -17,6 +26,11 @@ impl Cluster {
 
     pub(crate) fn enforces_acl(&self) -> bool {
         self.acl.as_ref().is_some_and(|acl| acl.enforce)
+    }
+
+    /// Returns true if name servers, controllers and replication admit only the cluster's Pods and its administrator.
+    pub(crate) fn closes_internal_ports(&self) -> bool {
+        self.enforces_acl() && self.has_agent()
     }
 
     /// Returns the user's `authorizationProvider`, unless it names `rmq`'s class.

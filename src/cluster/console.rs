@@ -3,6 +3,10 @@
 use super::{Fact, Process};
 use crate::values::{Ingress, ServiceType};
 
+/// The variable that selects the address on which the console listens, and the value that admits no other Pod.
+pub(crate) const LISTEN_ADDRESS_VARIABLE: &str = "SERVER_ADDRESS";
+pub(crate) const LOOPBACK: &str = "127.0.0.1";
+
 /// The settings of RocketMQ Dashboard.
 #[derive(Clone, Debug)]
 pub struct Console {
@@ -22,12 +26,26 @@ pub struct Console {
     pub(crate) login: Login,
     /// True if the user allows exposing the console without authentication.
     pub(crate) open: bool,
+    /// True if the user allows exposing its login without TLS.
+    pub(crate) accepts_plaintext: bool,
 }
 
 impl Console {
     /// Returns true if the console is exposed outside the Kubernetes cluster.
     pub(crate) fn is_outside(&self) -> bool {
         !self.publications().is_empty() || *self.service != ServiceType::ClusterIp
+    }
+
+    /// Returns true if the console listens only on its Pod's loopback address, which `kubectl port-forward` reaches.
+    pub(crate) fn is_on_loopback(&self) -> bool {
+        self.login == Login::Nobody && !self.open && !self.is_outside()
+    }
+
+    /// Returns the field that exposes the console without TLS, if there is one.
+    pub(crate) fn plaintext_exposure(&self) -> Option<Fact<()>> {
+        let route = self.publications().into_iter().find(|publication| !publication.uses_tls());
+        let service = (*self.service != ServiceType::ClusterIp).then(|| self.service.with(()));
+        route.map(|publication| publication.host.with(())).or(service)
     }
 
     /// Returns true if RocketMQ Dashboard needs session affinity, because its replicas do not share login sessions.

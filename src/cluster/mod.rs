@@ -11,7 +11,7 @@ pub(crate) mod acl_users;
 pub(crate) mod agent;
 pub(crate) mod agent_command;
 pub(crate) mod config;
-mod console;
+pub(crate) mod console;
 mod encryption;
 mod external;
 pub(crate) mod image_reference;

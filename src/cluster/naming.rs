@@ -94,6 +94,8 @@ suffixed! {
     dashboard = "-dashboard";
     /// Returns the name of the exporter Deployment.
     exporter = "-exporter";
+    /// Returns the name of the headless Service of all Pods.
+    members = "-members";
     /// Returns the name of the toolbox Deployment.
     toolbox = "-toolbox";
 }

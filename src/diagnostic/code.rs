@@ -238,7 +238,7 @@ codes! {
     /// `rmq lint --production`: servers accept connections without TLS.
     /// Fix: set `tls.enabled: true` and `tls.mode: required`.
     PRODUCTION_WITHOUT_TLS = 72 "production-without-tls";
-    /// `rmq lint --production`: every Pod can reach the name servers, which have no authentication.
+    /// `rmq lint --production`: every Pod can reach the name servers, which list all topics and brokers.
     /// Fix: set `networkPolicy.enabled: true`, and list your applications in `networkPolicy.clients`.
     PRODUCTION_WITHOUT_CLIENT_LIST = 73 "production-without-client-list";
     /// `rmq lint --production`: the Dashboard has no login.

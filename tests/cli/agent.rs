@@ -173,8 +173,9 @@ fn with_the_jars_in_the_image_every_pod_that_needs_them_checks_it() {
 
             let values = format!("{values}agent: {{inImage: true}}\n");
             let in_image = run(&["render"], &values).success();
-            assert!(!in_image.contains("binaryData") && !in_image.contains("name: rmq-a"), "{values}");
-            let pods = mounted.stdout.split("\n---\n").filter(|object| object.contains("- name: rmq-a"));
+            let mounts_jar = |text: &&str| text.contains("name: rmq-agent") || text.contains("name: rmq-acl");
+            assert!(!in_image.contains("binaryData") && !mounts_jar(&in_image.as_str()), "{values}");
+            let pods = mounted.stdout.split("\n---\n").filter(mounts_jar);
             assert_eq!(in_image.matches("name: check-image").count(), pods.count(), "{values}");
             assert_eq!(in_image.matches("-javaagent:").count(), mounted.stdout.matches("-javaagent:").count());
 

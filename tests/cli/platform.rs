@@ -71,7 +71,7 @@ fn the_dashboard_runs_alike_behind_every_kind_of_route() {
     let deployment = |route: &str| {
         let console = format!("networkPolicy: {{enabled: true, clients: [{{namespace: a}}]}}\nconsole:\n  {route}\n");
         assert!(run(&["render", "-f"], &console).stderr.contains("error[RMQ701]"), "{route}");
-        let rendered = objects(&format!("{console}  auth: {{existingSecret: login}}"), &[]);
+        let rendered = objects(&format!("{console}  auth: {{existingSecret: login, plaintext: true}}"), &[]);
         ["Deployment", "NetworkPolicy"].map(|kind| find(&rendered, kind, "rocketmq-console").clone())
     };
     let behind_ingress = deployment("ingress: {host: ui.example}");

@@ -263,3 +263,18 @@ fn a_new_agent_with_the_old_image_is_an_outage() {
         assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
     }
 }
+
+#[test]
+fn guests_and_the_dashboards_address_are_assessed() {
+    let guests = |list: &str| render(&format!("acl: {{enabled: true, adminSecret: a}}\nnamesrv: {{guests: [{list}]}}"));
+    assert_only_restarts(&assess(&guests(""), &guests("a.example")));
+    assert_only_restarts(&assess(&guests("a.example"), &guests("b.example, a.example")));
+    for kept in ["", "b.example", "aa.example"] {
+        let removal = assess(&guests("a.example, b.example"), &guests(kept));
+        assert_eq!(worst_severity(&removal), Some(Severity::Stop), "{}", plan_text(&removal));
+    }
+
+    let (closed, open) = (render("{}"), render("console: {auth: {open: true}}"));
+    assert_eq!(worst_severity(&assess(&closed, &open)), Some(Severity::Stop));
+    assert!(plan_text(&assess(&open, &closed)).contains("only with `kubectl port-forward`"));
+}

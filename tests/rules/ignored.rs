@@ -12,7 +12,10 @@ fn ineffective_keys_are_reported() {
     for (values, expected) in [
         (local, &["nodes[0].address"][..]),
         ("nodes: [{name: a}]\nbroker: {antiAffinity: preferred}\n", &["nodes"]),
-        ("console: {service: NodePort, auth: {existingSecret: users, open: true}}\n", &["console.auth.open"]),
+        (
+            "console: {service: NodePort, auth: {existingSecret: users, open: true, plaintext: true}}\n",
+            &["console.auth.open"],
+        ),
         ("metrics: {exporter: {resources: {limits: {memory: 1Gi}}}}\n", &["metrics.exporter"]),
         ("external: {nodePortRange: 28000-32767}\n", &["external.nodePortRange"]),
     ] {

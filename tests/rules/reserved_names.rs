@@ -15,7 +15,8 @@ fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let mut items = vec![("sidecars", format!(r#"{{"name": "{container_name}", "image": "x"}}"#))];
     for name in strings_in_list(container, "env", "name") {
         // `rmq` leaves these variables out if the user sets them.
-        if !["ROCKSDB_SHAREDLIB_DIR", "LOGGING_CONFIG", "SPRING_WEB_RESOURCES_STATICLOCATIONS"].contains(&name.as_str())
+        if !["ROCKSDB_SHAREDLIB_DIR", "LOGGING_CONFIG", "SERVER_ADDRESS", "SPRING_WEB_RESOURCES_STATICLOCATIONS"]
+            .contains(&name.as_str())
             && !name.ends_with("_INTERNALPROXIES")
         {
             items.push(("extraEnv", format!(r#"{{"name": "{name}"}}"#)));
@@ -34,8 +35,8 @@ fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     items.retain(|(_, item)| !item.contains("rmq-agent") && !item.contains("RMQ_AGENT_HEAP"));
     // The same applies to the config files of the Dashboard and the exporter. See `tests/console.rs`.
     items.retain(|(_, item)| !item.contains("rmq-config") && !item.contains("role-permission.yml"));
-    // And to the ACL provider's volume. See `tests/security.rs`.
-    items.retain(|(_, item)| !item.contains("rmq-acl"));
+    // And to the volumes of the ACL provider and of the administrator. See `tests/security.rs`.
+    items.retain(|(_, item)| !item.contains("rmq-acl") && !item.contains("{\"name\": \"rmq-administrator"));
     items
 }
 

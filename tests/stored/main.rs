@@ -17,6 +17,17 @@ fn rmq_json(arguments: &[&str], stdin: &str) -> Value {
     serde_json::from_str(&output.success()).unwrap()
 }
 
+/// Renders stored values. The only error that they may get is one that gives the line for an unsafe choice.
+fn render_stating_unsafe_choices(values: &str) -> Value {
+    let arguments = ["render", "-f", "-", "-o", "json"];
+    let output = Invocation::new(env!("CARGO_BIN_EXE_rmq"), arguments).stdin(values).run();
+    if output.stderr.contains("set `console.auth.plaintext: true`") {
+        assert!(values.contains("service: NodePort"), "{values}");
+        return rmq_json(&[&arguments[..], &["--set", "console.auth.plaintext=true"]].concat(), values);
+    }
+    serde_json::from_str(&output.success()).unwrap()
+}
+
 fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
@@ -68,7 +79,7 @@ fn stored_values_keep_their_names_ports_and_paths() {
     let cases = casebook::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/values.txt")).unwrap();
     assert_eq!(cases.len(), 35);
     for case in cases {
-        let list = rmq_json(&["render", "-f", "-", "-o", "json"], &case.text);
+        let list = render_stating_unsafe_choices(&case.text);
         let objects = items(&list["items"]);
         for result in &case.results {
             let mut words = result.split(' ');

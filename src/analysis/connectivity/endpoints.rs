@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
 use super::topology::Topology;
+use crate::analysis::discovery::DiscoveredComponent;
 use crate::analysis::discovery::server::Server;
 use crate::cluster::reach::{Endpoint, ExternalEndpoint};
 use crate::cluster::{Listener, Role, naming};
@@ -52,9 +53,14 @@ impl<'a> EndpointBuilder<'_, 'a> {
         naming::service_fqdn(host, server.namespace().unwrap_or(self.namespace), self.cluster_domain)
     }
 
-    /// Returns the in-cluster and external addresses of one listener of a server; `None` if its port is unknown.
+    /// Returns the in-cluster and external addresses of one listener of a server; `None` if it has none, or if its
+    /// port is unknown.
     fn endpoint(&self, server: &Server<'a>, listener: Listener) -> Option<Endpoint> {
         let role = server.role;
+        let mut components = self.topology.inventory.components_of(server.workload);
+        if role == Role::Console && components.any(DiscoveredComponent::is_on_loopback) {
+            return None;
+        }
         let port = server.port(listener)?;
         let (host, service_port) = self.internal_address(server, port);
         let pod = server.pod_name().unwrap_or_else(|| host.clone());

@@ -3,6 +3,7 @@
 use super::config::{self, Config, FileId};
 use super::start::Program;
 use super::{DiscoveredComponent, Inventory};
+use crate::cluster::console::{LISTEN_ADDRESS_VARIABLE, LOOPBACK};
 use crate::cluster::{Listener, Role};
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::lists;
@@ -45,6 +46,13 @@ impl Inventory {
 }
 
 impl DiscoveredComponent {
+    /// Returns true if the environment makes RocketMQ Dashboard listen only on its Pod's loopback address.
+    pub(crate) fn is_on_loopback(&self) -> bool {
+        let address =
+            self.container.as_ref().and_then(|it| it.environment.get(LISTEN_ADDRESS_VARIABLE)?.value.as_ref());
+        address.is_some_and(|address| address.as_str() == LOOPBACK)
+    }
+
     /// Returns the reason why [`Inventory::listen_ports`] returns `None` for this broker.
     pub(crate) fn why_ports_are_unknown(&self) -> Message {
         match &self.config {

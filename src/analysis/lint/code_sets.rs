@@ -8,7 +8,7 @@ pub(crate) const MESSAGE_LOSS_CODES: [Code; 3] =
     [rules::sync_waits_for_nobody::CODE, rules::unclean_master::CODE, rules::store_shared::CODE];
 
 /// The warnings about lost messages or open access, which fail `rmq lint --production`.
-pub(super) const PRODUCTION_BLOCKERS: [Code; 30] = [
+pub(super) const PRODUCTION_BLOCKERS: [Code; 31] = [
     code::PATCH_REMOVES_JAR,
     rules::dledger_message_loss::CODE,
     rules::shared_node::CODE,
@@ -29,6 +29,7 @@ pub(super) const PRODUCTION_BLOCKERS: [Code; 30] = [
     rules::retention_exceeds_volume::CODE,
     rules::large_deletion_batch::CODE,
     rules::console_without_login::CODE,
+    rules::console_without_tls::CODE,
     rules::password_in_config::CODE,
     rules::acl_without_effect::CODE,
     rules::accounts_not_kept::CODE,

@@ -16,7 +16,7 @@ use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
     IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
 };
-use crate::cluster::scripts;
+use crate::cluster::{Role, scripts};
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
@@ -261,13 +261,16 @@ fn assess_loaded_agent(containers: [&Value; 2], path: &[&str], change: &Change<'
     }
 }
 
-/// Assesses a name server that the agent begins or ceases to start. That shifts every positional argument.
+/// Assesses a server that the agent begins or ceases to start. That shifts every positional argument.
 fn assess_main_class(pair: &ObjectPair<'_>, containers: [&Value; 2], path: &[&str]) -> Option<Verdict> {
     let ["args", key] = path else { return None };
     key.parse::<usize>().ok()?;
     let [old, new] = containers.map(|it| positional_arguments(it.items("args")).collect::<Vec<_>>());
     let loads_agent = command_line(containers[1]).any(|word| agent::jvm_option(word).is_some());
     if loads_agent && new.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&old) {
+        if pair.new.component(Role::NameServer).is_none() {
+            return Some(Verdict::Covered);
+        }
         if !pair.new.value.items("spec.volumeClaimTemplates").is_empty() {
             return Some(Verdict::Harmless("name servers with a volume keep their KV config"));
         }

@@ -37,6 +37,8 @@ pub(super) struct Analysis {
     pub(super) is_measured: bool,
     /// The number of RocketMQ Dashboard instances that have login disabled.
     pub(super) dashboards_without_login: usize,
+    /// The number of those that listen only on a loopback address.
+    pub(super) dashboards_on_loopback: usize,
     pub(super) counts: ObjectCounts,
 }
 
@@ -128,8 +130,9 @@ impl Analysis {
                 || inventory.may_require_login(component)
         };
         let components = &inventory.parts;
-        analysis.dashboards_without_login =
-            components.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
+        let open = || components.iter().filter(|component| component.role == Role::Console && !has_login(component));
+        analysis.dashboards_without_login = open().count();
+        analysis.dashboards_on_loopback = open().filter(|component| component.is_on_loopback()).count();
         let mut brokers = components
             .iter()
             .filter(|component| component.role == Role::Broker)

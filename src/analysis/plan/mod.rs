@@ -24,6 +24,7 @@ mod forwarding;
 mod input;
 mod json;
 mod live;
+mod members;
 mod objects;
 mod outage;
 mod outcome;

@@ -27,6 +27,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, c
         return;
     }
     report_authentication_changes(comparison, collector);
+    report_dashboard_access(comparison, collector);
     report_new_findings(comparison, transition, collector);
     report_lost_access(comparison, collector);
     if transition.rejected_workloads.is_empty() {
@@ -56,17 +57,24 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         };
         record_on_all_brokers(comparison, Rank::Direct, &effect, collector);
     }
-    let old_without_login = comparison.old.analysis.dashboards_without_login;
-    let new_without_login = comparison.new.analysis.dashboards_without_login;
-    let any_had_login = comparison.old.workloads_with_role(Role::Console).count() > old_without_login;
-    if any_had_login && new_without_login > old_without_login {
-        for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
-            let effect = Effect::new(
-                Severity::Stop,
-                msg!("RocketMQ Dashboard no longer requires a login: anyone who can reach it can delete topics"),
-            );
-            collector.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
-        }
+}
+
+fn report_dashboard_access(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    let [old, new] = [&comparison.old.analysis, &comparison.new.analysis];
+    let [was_open, is_open] = [old, new].map(|it| it.dashboards_without_login - it.dashboards_on_loopback);
+    let old_count = comparison.old.workloads_with_role(Role::Console).count();
+    let effect = if old_count > old.dashboards_without_login && is_open > was_open {
+        let message = msg!("RocketMQ Dashboard no longer requires a login: anyone who can reach it can delete topics");
+        Effect::new(Severity::Stop, message)
+    } else if old.dashboards_on_loopback > 0 && is_open > was_open {
+        Effect::new(Severity::Stop, msg!("Other Pods can then connect to RocketMQ Dashboard"))
+    } else if old_count > old.dashboards_on_loopback && new.dashboards_on_loopback > old.dashboards_on_loopback {
+        Effect::new(Severity::Small, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
+    } else {
+        return;
+    };
+    for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
+        collector.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
     }
 }
 

@@ -246,10 +246,10 @@ fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     vec![grpc, endpoint(remoting_port, remoting_port)]
 }
 
-/// Returns the endpoint of RocketMQ Dashboard, if enabled. Its external address is its host name, else that of
+/// Returns the endpoint of RocketMQ Dashboard, if it has one. Its external address is its host name, else that of
 /// the first node or the load balancer.
 fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
-    let console = cluster.console.as_ref()?;
+    let console = cluster.console.as_ref().filter(|console| !console.is_on_loopback())?;
     let name = naming::console(&cluster.release.name);
     let outside = match (console.publications().first(), *console.service) {
         (Some(Publication { host, port, .. }), _) => {

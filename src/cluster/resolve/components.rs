@@ -118,6 +118,7 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
             .then(|| input.field_fact("console.ingress.host", console.ingress.clone())),
         login: console_login(input.values),
         open: console.auth.open,
+        accepts_plaintext: input.yaml_node_at("console.auth.plaintext").is_some_and(|node| node.value == true.into()),
     })
 }
 

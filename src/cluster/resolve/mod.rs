@@ -232,6 +232,7 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         coordinator_resources: coordinator.into(),
         init_resources: init.into(),
         clients: clients::allowed_clients(input),
+        guests: clients::guests(input),
         acl_sync: accounts::acl_sync(input),
         gateway: None,
         jvm_option_locations: cluster.brokers.process.workload.resolved.jvm_option_locations.clone(),

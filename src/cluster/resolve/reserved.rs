@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::ResolveInput;
+use crate::cluster::access_control::ADMINISTRATOR_DIR;
 use crate::cluster::{Cluster, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
@@ -194,7 +195,9 @@ fn reserved_mount_paths<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<
     let groups = if names.section == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
     let startup_config = (names.section == "broker" && cluster.mounts_startup_config()).then_some("/run/broker.conf");
-    names.mount_paths.iter().copied().chain(stores).chain(startup_config).chain([naming::MERGED_CONFIG_DIR]).collect()
+    let administrator = cluster.closes_internal_ports().then_some(ADMINISTRATOR_DIR);
+    let paths = names.mount_paths.iter().copied().chain(stores).chain(startup_config).chain(administrator);
+    paths.chain([naming::MERGED_CONFIG_DIR]).collect()
 }
 
 /// Reports list items whose name is in `reserved` or is duplicated.

@@ -1,7 +1,7 @@
 //! Reports keys that are set but have no effect because of other values.
 
 use super::ResolveInput;
-use crate::cluster::{Advertised, Cluster, Console, Metrics, Role};
+use crate::cluster::{Advertised, Cluster, Console, Login, Metrics, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Autoscaling, Exposure, Mode, PersistenceType, ServiceType, Values};
 
@@ -143,6 +143,9 @@ impl UnusedKeyChecker<'_> {
                 "the KV config is stored on the embedded controllers' volumes",
             );
         }
+        if !self.cluster.shares_name_servers() && (!acl.enabled || !self.cluster.has_agent()) {
+            self.report(&["namesrv.guests"], "name servers admit everyone without ACL, or without the agent");
+        }
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");
         }
@@ -207,11 +210,10 @@ impl UnusedKeyChecker<'_> {
                 &["console.auth.open"],
                 "with `console.auth.existingSecret`, RocketMQ Dashboard always requires a login",
             );
-        } else if !self.cluster.console.as_ref().is_some_and(Console::is_outside) {
-            self.report(
-                &["console.auth.open"],
-                "RocketMQ Dashboard already requires no login, and is not exposed externally",
-            );
+        }
+        let is_exposed = |console: &Console| console.login != Login::Nobody && console.plaintext_exposure().is_some();
+        if !self.cluster.console.as_ref().is_some_and(is_exposed) {
+            self.report(&["console.auth.plaintext"], "no login is exposed without TLS");
         }
     }
 

@@ -197,6 +197,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
 /// Returns the settings of the broker container.
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
     let acl_options = credentials::acl_file_option(cluster).into_iter().chain(agent::user_source_option(cluster));
+    let acl_options = acl_options.chain(super::members::broker_option(cluster, group));
     let args =
         java::arguments(cluster, &cluster.brokers.process, acl_options, "org.apache.rocketmq.broker.BrokerStartup");
     let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));

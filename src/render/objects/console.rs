@@ -8,6 +8,7 @@ use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::routes::{self, Backend};
 use super::spring_boot::{self, ConfigFiles};
 use super::{Object, ObjectRenderer, network, workload_object};
+use crate::cluster::console::{LISTEN_ADDRESS_VARIABLE, LOOPBACK};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -184,11 +185,16 @@ fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> C
         let locations = format!("file:{}/,classpath:/public/", files.absolute_path(PUBLIC_DIR));
         env = env.set_default("SPRING_WEB_RESOURCES_STATICLOCATIONS", &locations, &console.process.workload.extra_env);
     }
+    let mut handlers = ProbeHandlers::tcp(port);
+    if console.is_on_loopback() {
+        env = env.set_default(LISTEN_ADDRESS_VARIABLE, LOOPBACK, &console.process.workload.extra_env);
+        handlers = ProbeHandlers::listening(port);
+    }
     let ports = vec![("http".to_owned(), port)];
     ContainerSettings {
         env,
         ports,
-        probes: Some((ProbeHandlers::tcp(port), &SPRING_BOOT_PROBE_TIMINGS)),
+        probes: Some((handlers, &SPRING_BOOT_PROBE_TIMINGS)),
         ..ContainerSettings::default()
     }
 }

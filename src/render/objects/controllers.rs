@@ -9,7 +9,7 @@ use super::network::{ConfigMapFile, Port};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 
-use super::{Object, ObjectRenderer, agent, disruption_budget, network, store as storage, workload_object};
+use super::{Object, ObjectRenderer, agent, disruption_budget, members, network, store as storage, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -130,7 +130,15 @@ fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process,
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
-    let args = java::arguments(cluster, process, None, "org.apache.rocketmq.controller.ControllerStartup");
+    let mut args = java::arguments(
+        cluster,
+        process,
+        members::controller_option(cluster),
+        "org.apache.rocketmq.controller.ControllerStartup",
+    );
+    if cluster.closes_internal_ports() {
+        java::start_through_agent(&mut args);
+    }
     let metrics = BuiltinMetrics::for_controllers(cluster).port();
     let config = format!("{CONFIG_DIR}/{POD_CONFIG_FILE}");
 

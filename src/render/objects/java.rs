@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::pod::{ContainerSettings, Env};
 use super::{agent, logback, tls};
+use crate::cluster::naming::AGENT_MAIN_CLASS;
 pub(super) use crate::cluster::naming::CONFIG_DIR;
 use crate::cluster::{Cluster, ConfigEntry, Jvm, Process};
 use crate::rocketmq::jvm;
@@ -45,6 +46,11 @@ pub(super) fn arguments(
     arguments.extend(agent::jvm_option(cluster, process.role));
     arguments.extend(["-cp".to_owned(), class_path(cluster), main_class.to_owned()]);
     arguments
+}
+
+/// Makes the agent the main class of these [`arguments`]. It takes RocketMQ's main class as its first argument.
+pub(super) fn start_through_agent(arguments: &mut Vec<String>) {
+    arguments.insert(arguments.len() - 1, AGENT_MAIN_CLASS.to_owned());
 }
 
 /// Returns a container that runs Java with these arguments and reads this config file.

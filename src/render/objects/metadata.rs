@@ -135,6 +135,13 @@ pub(super) fn selector(cluster: &Cluster, component: Component) -> StringMap {
     selector
 }
 
+/// Returns the labels that select all Pods of the release.
+pub(super) fn release_selector(cluster: &Cluster) -> StringMap {
+    let mut labels = selector(cluster, Component::Shared);
+    labels.remove("app.kubernetes.io/component");
+    labels
+}
+
 /// Returns the labels that select one Pod of a component's StatefulSet.
 pub(super) fn pod_selector(cluster: &Cluster, component: Component, pod: &str) -> StringMap {
     let mut labels = selector(cluster, component);
@@ -160,10 +167,8 @@ fn managed_by(cluster: &Cluster) -> &str {
 }
 
 fn standard_labels(cluster: &Cluster, component: Component) -> StringMap {
-    let mut labels = selector(cluster, component);
-    if component == Component::Shared {
-        labels.remove("app.kubernetes.io/component");
-    }
+    let mut labels =
+        if component == Component::Shared { release_selector(cluster) } else { selector(cluster, component) };
     labels.insert(MANAGED_BY_LABEL.to_owned(), managed_by(cluster).to_owned());
     labels.insert("app.kubernetes.io/version".to_owned(), cluster.version.to_string());
     labels

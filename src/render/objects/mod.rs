@@ -15,6 +15,7 @@ mod disruption_budget;
 mod java;
 mod joined;
 mod logback;
+mod members;
 mod metadata;
 mod metrics;
 mod monitoring;
@@ -71,6 +72,7 @@ pub(super) fn render_all(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Re
     let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
     renderer.emit(object("service-account.yaml.j2", account, context! {}))?;
     tls::render(cluster, renderer)?;
+    members::render(cluster, renderer)?;
     namesrv::render(cluster, renderer)?;
     controllers::render(cluster, renderer)?;
     // `kubectl apply` keeps this order, so the agent exists before any Pod that mounts it.

@@ -8,7 +8,7 @@ use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, ProbeTiming, ProbeTimings};
-use super::{Object, ObjectRenderer, agent, controllers, disruption_budget, network, store, workload_object};
+use super::{Object, ObjectRenderer, agent, controllers, disruption_budget, members, network, store, workload_object};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -150,10 +150,14 @@ fn store_context(cluster: &Cluster) -> minijinja::Value {
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
-    let mut args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
+    let mut args = java::arguments(
+        cluster,
+        process,
+        members::name_server_options(cluster),
+        "org.apache.rocketmq.namesrv.NamesrvStartup",
+    );
     if cluster.has_agent() {
-        // The agent takes RocketMQ's main class as its first argument.
-        args.insert(args.len() - 1, naming::AGENT_MAIN_CLASS.to_owned());
+        java::start_through_agent(&mut args);
     }
     let has_controller = embedded_controllers(cluster).is_some();
     let (file, env) =

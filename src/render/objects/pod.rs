@@ -8,7 +8,7 @@ use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, placeholder, probe};
 use super::resources::{init_resources, resources};
-use super::{acl_provider, agent, credentials, joined, metrics, placement, tls, toolbox, wait_for_dns};
+use super::{acl_provider, agent, credentials, joined, members, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
 use crate::k8s::view::escape_dollars;
@@ -89,6 +89,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let volumes = volumes.chain(acl_provider::volume(cluster, settings.process.role)).chain(tls::ca_volume(cluster));
     let volumes = volumes.chain(toolbox::smoke_test_volume(cluster, settings.process.role));
+    let volumes = volumes.chain(members::volume(cluster, settings.process.role));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
@@ -183,7 +184,8 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
     let mounts = mounts.chain(agent::main_container_mount(cluster, process.role));
     let mounts = mounts.chain(acl_provider::mount(cluster, process.role)).chain(tls::ca_mount(cluster));
-    let mounts = mounts.chain(toolbox::smoke_test_mount(cluster, process.role));
+    let mounts =
+        mounts.chain(toolbox::smoke_test_mount(cluster, process.role)).chain(members::mount(cluster, process.role));
     let pre_stop = match settings.pre_stop.as_slice() {
         [] => yaml::Value::Null,
         command => mapping([("preStop", mapping([("exec", exec_action(command))]))]),

@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, pod_selector, selector, string_map_subtree, string_map_yaml};
+use super::metadata::{Metadata, pod_selector, release_selector, selector, string_map_subtree, string_map_yaml};
 use super::{Object, ObjectRenderer, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -74,8 +74,8 @@ fn policy(cluster: &Cluster, role: Role, policy_name: fn(&str) -> String, ports:
     (Component::Part(role), policy_name(&cluster.release.name), ports)
 }
 
-/// Returns the policies for name servers and controllers. Controllers have no authentication: anyone who can reach them
-/// can trigger an election.
+/// Returns the policies for name servers and controllers. Without ACL, anyone who can reach a controller can
+/// trigger an election.
 fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     let metrics = BuiltinMetrics::for_controllers(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
     let controller_ports = |roles| {
@@ -114,7 +114,7 @@ fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
         // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
         let from = if console.is_outside() { IngressPeer::Anywhere } else { IngressPeer::AllPods };
         // `kubectl port-forward` connects through the Pod's loopback interface, which no policy affects.
-        let is_closed = !console.is_outside() && cluster.allowed_clients().is_some();
+        let is_closed = console.is_on_loopback() || (!console.is_outside() && cluster.allowed_clients().is_some());
         let ports = if is_closed { Vec::new() } else { vec![(u32::from(console.port), from)] };
         policies.push(policy(cluster, Role::Console, naming::console, ports));
     }
@@ -180,9 +180,7 @@ fn ingress_rule(cluster: &Cluster, port: u32, from: IngressPeer) -> yaml::Value 
 /// Returns the `from` list of a client port. Without `networkPolicy.clients` it is null, which allows every source.
 fn client_peers(cluster: &Cluster, from: IngressPeer) -> yaml::Value {
     let Some(clients) = cluster.allowed_clients() else { return yaml::Value::Null };
-    let mut release_labels = selector(cluster, Component::Shared);
-    release_labels.remove("app.kubernetes.io/component");
-    let mut peers = vec![mapping([("podSelector", label_selector(&release_labels))])];
+    let mut peers = vec![mapping([("podSelector", label_selector(&release_selector(cluster)))])];
     for client in clients.iter() {
         if from == IngressPeer::ProxyClients || !client.proxies_only {
             peers.push(client_peer(client));

@@ -65,6 +65,14 @@ impl ProbeHandlers {
             readiness: ProbeHandler::Port(port),
         }
     }
+
+    /// Returns handlers that find a port among the listening sockets. The kubelet cannot reach a loopback address.
+    pub(super) fn listening(port: u32) -> Self {
+        let socket = format!(":{port:04X} 0*:0000 0A");
+        let command = ["grep", "-qs", &socket, "/proc/net/tcp", "/proc/net/tcp6"].map(str::to_owned);
+        let handler = ProbeHandler::Command(command.to_vec());
+        Self { startup: handler.clone(), liveness: handler.clone(), readiness: handler }
+    }
 }
 
 /// Returns the startup probe of a container that serves nothing. Admission policies require a probe in each container.

@@ -74,7 +74,13 @@ section! {
         "含有 `users.properties` 键的 Secret，每行写作 `user=password,1`。设置后启用登录。使用 `acl.enabled` 时，\
          改用 ACL 超级用户登录。";
     "open" open: bool = Kind::Switch(false),
-        "Whether to allow access without a login. Use only on trusted networks: anyone who reaches RocketMQ Dashboard \
-         can delete topics.",
-        "是否允许不登录就使用控制台。仅用于可信网络：能访问控制台的人都可以删除主题。";
+        "Whether to allow access without a login, and not only by port forwarding. Anyone who reaches RocketMQ \
+         Dashboard can then delete topics.",
+        "是否允许不登录就使用控制台，且不限于端口转发。此时能访问控制台的人都可以删除主题。";
+    + Field::new(
+        "plaintext",
+        Kind::Switch(false),
+        "Whether the login may be exposed without TLS. Use only on trusted networks, or if a load balancer adds TLS.",
+        "是否允许不使用 TLS 就对外开放登录。仅用于可信网络，或由负载均衡器提供 TLS 的情况。",
+    );
 }

@@ -59,6 +59,8 @@ pub struct Resolved {
     pub(crate) init_resources: LocatedResources,
     /// `networkPolicy.clients`, unless every source may connect.
     pub(crate) clients: Option<Fact<Vec<AllowedClient>>>,
+    /// `namesrv.guests`.
+    pub(crate) guests: Vec<String>,
     pub(crate) acl_sync: Option<AclSync>,
     /// The Gateway of the proxies or of RocketMQ Dashboard, in their own `Workload`.
     pub(crate) gateway: Option<Fact<Gateway>>,

@@ -59,9 +59,11 @@ fn the_field_table_matches_the_structs() {
             ("/broker", "rebuild"),
             ("/broker/coordinator", "resources"),
             ("/console", "gateway"),
+            ("/console/auth", "plaintext"),
             ("/external/loadBalancer", "services"),
             ("/logs", "format"),
             ("/logs", "level"),
+            ("/namesrv", "guests"),
             ("/proxy", "autoscaling"),
             ("/proxy", "gateway"),
         ] {

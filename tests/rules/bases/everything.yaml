@@ -20,6 +20,7 @@ console:
   service: NodePort
   auth:
     existingSecret: console-users
+    plaintext: true
 metrics:
   exporter:
     image: example.com/exporter:1.0.0

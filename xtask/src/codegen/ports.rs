@@ -63,7 +63,8 @@ fn ports_of(exposure: &str, service: &str) -> Result<Ports> {
     let nodes = [1, 2, 3].map(|node| format!("{{name: node{node}, address: 192.0.2.{node}}}")).join(", ");
     let values = format!(
         "nodes: [{nodes}]\nexternal: {{type: {exposure}, domain: mq.example}}\n\
-         broker: {{persistence: {{type: local}}}}\nproxy: {{enabled: true, service: {service}}}\n"
+         broker: {{persistence: {{type: local}}}}\nproxy: {{enabled: true, service: {service}}}\n\
+         console: {{auth: {{existingSecret: users}}}}\n"
     );
     let mut sources = Sources::default();
     let input = Input::File(sources.add("values.yaml", values));

@@ -3,10 +3,10 @@
 use super::locate;
 use crate::analysis::lint::rules::heap_above_request;
 use crate::cluster::publication::Publication;
-use crate::cluster::{Cluster, Console, Login};
+use crate::cluster::{Cluster, Login};
 use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, code};
-use crate::values::{Encryption, Loaded, ServiceType, SyncMode};
+use crate::values::{Encryption, Loaded, SyncMode};
 
 /// One item of the checklist.
 struct Item {
@@ -61,7 +61,7 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             is_met: cluster.allowed_clients().is_some(),
             code: code::PRODUCTION_WITHOUT_CLIENT_LIST,
             field: "networkPolicy.clients",
-            problem: "every Pod can reach the name servers, which have no authentication",
+            problem: "every Pod can reach the name servers, which list all topics and brokers",
             fix: "set `networkPolicy.enabled: true`, and list your applications in `networkPolicy.clients`",
         },
         Item {
@@ -86,7 +86,7 @@ fn password_items(cluster: &Cluster) -> [Item; 4] {
             fix: "give each user a Secret other than `acl.adminSecret`",
         },
         Item {
-            is_met: cluster.console.as_ref().is_none_or(is_served_with_tls),
+            is_met: cluster.console.as_ref().is_none_or(|console| console.plaintext_exposure().is_none()),
             code: code::PRODUCTION_WITHOUT_TLS,
             field: "console",
             problem: "RocketMQ Dashboard is exposed without TLS: its passwords can be read on the network",
@@ -107,10 +107,6 @@ fn password_items(cluster: &Cluster) -> [Item; 4] {
             fix: "check that it sets no `authentication…` or `authorization…` key, and add an `rmq:ignore` comment",
         },
     ]
-}
-
-fn is_served_with_tls(console: &Console) -> bool {
-    *console.service == ServiceType::ClusterIp && console.publications().iter().all(Publication::uses_tls)
 }
 
 fn operation_items(loaded: &Loaded, cluster: &Cluster) -> [Item; 3] {

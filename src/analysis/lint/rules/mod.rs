@@ -24,6 +24,7 @@ pub(crate) mod config_folder_hidden;
 pub(crate) mod config_line;
 pub(crate) mod config_not_read;
 pub(crate) mod console_without_login;
+pub(crate) mod console_without_tls;
 pub(crate) mod controller_port_open;
 pub(crate) mod copies_missing;
 pub(crate) mod copies_open;
@@ -183,7 +184,7 @@ tables! {
         storage_ephemeral host_path log_volume_too_small store_too_small timer_message_loss retention_exceeds_volume
         large_deletion_batch volume_below_minimum cleaner_unsupported
         console_without_login password_in_config default_login vulnerable_version controller_port_open
-        open_load_balancer open_node_port acl_incomplete client_list_ineffective
+        open_load_balancer open_node_port acl_incomplete client_list_ineffective console_without_tls
     }
     manifests_only {
         removed_api selector_mismatch service_name_missing object_twice object_refused quota_rejects_pod

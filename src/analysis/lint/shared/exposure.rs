@@ -63,7 +63,10 @@ impl OpenPort {
         };
         match self.server {
             OpenServer::NameServer => {
-                msg!("name servers are exposed through {}: any client can change their routes, even with ACL", entrance)
+                msg!(
+                    "name servers are exposed through {}: any client can read their routes, and change them unless rmq's ACL is on",
+                    entrance
+                )
             }
             OpenServer::Broker => {
                 msg!("brokers without ACL are exposed through {}: any client can read and delete messages", entrance)

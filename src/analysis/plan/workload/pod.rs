@@ -13,7 +13,7 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::objects::metadata;
 use crate::analysis::plan::side::label;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
-use crate::analysis::plan::{Effect, Severity, agent, rebuild, security};
+use crate::analysis::plan::{Effect, Severity, agent, members, rebuild, security};
 use crate::diagnostic::msg;
 
 /// The possible container names of `rmq`'s coordinator sidecar. `rmq` uses the second name if a user's container is
@@ -31,6 +31,7 @@ pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdi
         Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
         Some(["spec", rest @ ..]) => agent::assess_pod_field(context.pair, rest, change)
             .or_else(|| rebuild::assess_pod_field(context.pair, rest))
+            .or_else(|| members::assess_pod_field(context.pair, rest, change))
             .or_else(|| security::assess_pod_field(context.pair, rest, change))
             .unwrap_or_else(|| assess_spec_field(context, rest, change)),
         _ => NOT_ASSESSED,

@@ -20,6 +20,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
+use crate::rocketmq::remoting::ErrorResponse;
 use crate::testbed::BROKERS_PER_GROUP;
 
 pub const STORE_EMPTIED: Scenario = Scenario {
@@ -39,8 +40,8 @@ pub const EPOCH_BEHIND: Scenario = Scenario {
     run: run_with_stale_epoch,
 };
 
-const CONTROLLER_PORT: u16 = 9878;
-const CLUSTER_NAME: &str = "DefaultCluster";
+pub const CONTROLLER_PORT: u16 = 9878;
+pub const CLUSTER_NAME: &str = "DefaultCluster";
 
 /// The time to wait for a leader controller. An election takes at most 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
@@ -147,7 +148,7 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
             let Some(ip) = pod.snapshot().address else { continue };
             let address = SocketAddr::new(ip.into(), CONTROLLER_PORT);
             // Only the leader answers this query successfully.
-            if replica_state(address, BROKER_GROUP).is_ok() {
+            if as_member(&pod, || replica_state(address, BROKER_GROUP)).is_ok() {
                 return Ok(Some((address, pod)));
             }
         }
@@ -158,8 +159,16 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
 
 /// Returns a broker group's replica state from the leader controller.
 pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
-    let (leader_address, _) = leader_controller(release)?;
-    replica_state(leader_address, group)
+    let (leader_address, leader) = leader_controller(release)?;
+    as_member(&leader, || replica_state(leader_address, group))
+}
+
+/// Sends a request to a controller. If it has ACL, repeats the request from the controller's own address.
+fn as_member<T: Send>(controller: &PodHandle, request: impl Fn() -> Result<T> + Send) -> Result<T> {
+    match request() {
+        Err(error) if ErrorResponse::is_denial(&error) => controller.host()?.in_namespace(request)?,
+        result => result,
+    }
 }
 
 /// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
@@ -191,7 +200,8 @@ pub fn elect(release: &Release, broker: &PodHandle) -> Result<()> {
     let (master_address, master) = faults::await_master(release, group)?;
     if master.name != broker.name {
         let address = release.advertised_address(broker)?;
-        elect_master(leader_controller(release)?.0, CLUSTER_NAME, group, &address)?;
+        let (leader_address, leader) = leader_controller(release)?;
+        as_member(&leader, || elect_master(leader_address, CLUSTER_NAME, group, &address))?;
         let elected = faults::await_failover(release, group, &master_address)?;
         Assertion::OneMaster.check(elected == address, || format!("{elected} is the master instead of {address}"))?;
         faults::await_healthy(release, group, BROKERS_PER_GROUP)?;

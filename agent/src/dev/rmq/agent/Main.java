@@ -11,15 +11,15 @@ import java.util.List;
 public final class Main {
     private Main() {}
 
-    /** Runs the command that the first argument names, or starts a name server. */
+    /** Runs the command that the first argument names, or starts that main class. */
     public static void main(String[] args)
             throws IOException,
                     GeneralSecurityException,
                     InterruptedException,
                     ReflectiveOperationException {
-        if (args.length > 0 && args[0].endsWith(".NamesrvStartup")) {
+        if (args.length > 0 && args[0].endsWith("Startup")) {
             Class<?> startup = ClassLoader.getSystemClassLoader().loadClass(args[0]);
-            Launcher.loadWithServerClasses("dev.rmq.store.NameServer")
+            Launcher.loadWithServerClasses("dev.rmq.store.ServerMain")
                     .getMethod("run", Class.class, String[].class)
                     .invoke(null, startup, Arrays.copyOfRange(args, 1, args.length));
             return;

@@ -61,6 +61,7 @@ public final class BrokerParts {
                 reportMissing("the master's offsets of idle queues", e);
             }
         }
+        ClosedReplication.install(broker);
         try {
             if (!hasGuard) {
                 Unguarded.install(broker);

@@ -1,5 +1,6 @@
 package dev.rmq.store;
 
+import dev.rmq.access.Members;
 import dev.rmq.agent.Launcher;
 
 import org.apache.rocketmq.broker.BrokerController;
@@ -25,6 +26,10 @@ public final class GuardLoader extends DefaultTransactionalMessageCheckListener 
         } catch (IOException | ReflectiveOperationException | LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             System.out.println("rmq-agent: cannot install its parts in the broker: " + cause);
+            // With ACL, the replication port could be open.
+            if (System.getProperty(Members.PROPERTY) != null) {
+                Runtime.getRuntime().halt(1);
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.rmq.store;
 
+import dev.rmq.access.ReplicationPort;
+
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.store.CommitLog.GroupCommitRequest;
@@ -27,7 +29,7 @@ import java.util.function.Consumer;
  * <p>Since 5.4.0, RocketMQ stops waiting for a replica as soon as its connection closes. A master
  * that has been replaced then continues alone, and its messages are truncated later.
  */
-final class GuardedHaService extends AutoSwitchHAService implements Replication {
+final class GuardedHaService extends ReplicationPort.Elected implements Replication {
     private final Electable electable = new Electable();
     private final AtomicBoolean isReportQueued = new AtomicBoolean();
     private final BrokerController broker;

@@ -2,3 +2,4 @@ console:
   service: NodePort
   auth:
     existingSecret: console-users
+    plaintext: true

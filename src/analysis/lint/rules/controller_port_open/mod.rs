@@ -29,7 +29,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         return;
     }
     let message = msg!(
-        "with `hostNetwork`, the NetworkPolicy leaves controller port {} open: any Pod can trigger a failover",
+        "with `hostNetwork`, the NetworkPolicy leaves controller port {} open: without ACL, any Pod can trigger a failover",
         ports::CONTROLLER
     );
     diagnostics.push(

@@ -12,6 +12,7 @@ console:
   nodePort: 30013  # RMQ504
   auth:
     existingSecret: console-login
+    plaintext: true
 broker:
   persistence:
     type: local

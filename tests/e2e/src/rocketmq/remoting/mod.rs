@@ -47,6 +47,8 @@ pub enum RequestCode {
     AllConsumerOffsets = 43,
     /// Stores an entry in a name server's key-value table.
     PutKeyValue = 100,
+    /// Adds a broker to a name server's routes, until the connection closes.
+    RegisterBroker = 103,
     /// Returns a topic's route from a name server.
     TopicRoute = 105,
     /// Returns all brokers that are registered with a name server.
@@ -55,12 +57,16 @@ pub enum RequestCode {
     UpdateConsumerGroup = 200,
     /// Lists a broker's consumer groups.
     AllConsumerGroups = 201,
+    /// Makes a broker group read-only in a name server's routes.
+    WipeWritePermission = 205,
     /// Returns a broker's role and replication state.
     HaStatus = 907,
     /// Asks a controller to elect a specific broker as master.
     ElectMaster = 1002,
     /// Returns a group's master and `SyncStateSet` from a controller.
     SyncState = 1006,
+    /// Returns the leader and the members of a DLedger group.
+    RaftMetadata = 50_000,
     /// Receives messages as a proxy does for a gRPC consumer.
     Pop = 200_050,
     /// Changes when a received message is delivered again.
@@ -73,12 +79,25 @@ pub struct Request {
     code: RequestCode,
     fields: BTreeMap<&'static str, String>,
     body: Vec<u8>,
+    /// The PROXY protocol header, which precedes the frame.
+    proxy_header: String,
 }
 
 impl Request {
     /// Creates a request without header fields or body.
     pub fn new(code: RequestCode) -> Self {
-        Self { code, fields: BTreeMap::new(), body: Vec::new() }
+        Self { code, fields: BTreeMap::new(), body: Vec::new(), proxy_header: String::new() }
+    }
+
+    /// Returns the request code.
+    pub fn code(&self) -> RequestCode {
+        self.code
+    }
+
+    /// Claims another source address, as a load balancer does with the PROXY protocol.
+    pub fn claiming_source(mut self, address: &str) -> Self {
+        self.proxy_header = format!("PROXY TCP4 {address} {address} 1 1\r\n");
+        self
     }
 
     /// Adds a header field.
@@ -140,7 +159,7 @@ impl Request {
     pub fn send_and_keep_open(&self, address: SocketAddr, timeout: Duration) -> Result<TcpStream> {
         let mut stream = TcpStream::connect_timeout(&address, timeout)?;
         stream.set_write_timeout(Some(timeout))?;
-        stream.write_all(&self.encode_frame()?)?;
+        stream.write_all(&[self.proxy_header.as_bytes(), &self.encode_frame()?].concat())?;
         Ok(stream)
     }
 
@@ -200,6 +219,13 @@ pub struct ErrorResponse {
     pub code: i32,
     /// The first line of the error message.
     pub remark: String,
+}
+
+impl ErrorResponse {
+    /// Returns true if a request failed with `NO_PERMISSION`.
+    pub fn is_denial(error: &anyhow::Error) -> bool {
+        error.downcast_ref::<Self>().is_some_and(|response| response.code == 16)
+    }
 }
 
 impl std::fmt::Display for ErrorResponse {

@@ -3,6 +3,7 @@
 pub mod clients;
 pub mod matrix;
 pub mod new_brokers;
+pub mod ports;
 pub mod reinstalled;
 mod revoked;
 pub mod rollouts;

@@ -196,7 +196,7 @@ fn arbitrary_persistence(storage_type: &'static str) -> ValueStrategy {
 
 /// Generates the values of RocketMQ Dashboard (`console`): on a node port with explicit `auth`, or cluster-internal.
 fn arbitrary_console() -> ValueStrategy {
-    let secret = arbitrary_dns_label().prop_map(|name| json!({"existingSecret": name}));
+    let secret = arbitrary_dns_label().prop_map(|name| json!({"existingSecret": name, "plaintext": true}));
     let auth = prop_oneof![secret, Just(json!({"open": true}))];
     let node_port = arbitrary_object(vec![
         required_field("service", Just("NodePort")),

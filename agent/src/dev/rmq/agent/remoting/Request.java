@@ -21,7 +21,7 @@ public final class Request {
     public Request(int code, String body) {
         this.code = code;
         this.body = body;
-        isSigned = RequestCode.isForBroker(code);
+        isSigned = RequestCode.needsSignature(code);
     }
 
     /** Marks a name server's request as one for a proxy, which checks its signature. */

@@ -51,24 +51,16 @@ public final class RequestCode {
     private RequestCode() {}
 
     /**
-     * Returns false for the requests to name servers and controllers. They check no signature, and
-     * must not receive one: it covers neither the request code nor a time, so it can be replayed.
+     * Returns false for the reads of a name server. They need no signature, and get none: it covers
+     * neither the request code nor a time, so it can be replayed.
      */
-    static boolean isForBroker(int code) {
+    static boolean needsSignature(int code) {
         switch (code) {
-            case PUT_KV_CONFIG:
             case GET_KV_CONFIG:
-            case DELETE_KV_CONFIG:
-            case UNREGISTER_BROKER:
             case GET_ROUTEINFO_BY_TOPIC:
             case GET_BROKER_CLUSTER_INFO:
-            case WIPE_WRITE_PERM_OF_BROKER:
             case GET_ALL_TOPIC_LIST_FROM_NAMESERVER:
             case GET_KVLIST_BY_NAMESPACE:
-            case CONTROLLER_ELECT_MASTER:
-            case CONTROLLER_GET_METADATA_INFO:
-            case CONTROLLER_GET_SYNC_STATE_DATA:
-            case CONTROLLER_APPLY_BROKER_ID:
                 return false;
             default:
                 return true;

@@ -1,8 +1,11 @@
 package dev.rmq.agent.remoting;
 
-import java.nio.charset.StandardCharsets;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,16 +23,28 @@ public final class Signer {
     public Signer(String accessKey, String secretKey) throws GeneralSecurityException {
         this.accessKey = accessKey;
         mac = Mac.getInstance(ALGORITHM);
-        mac.init(new SecretKeySpec(secretKey.getBytes(StandardCharsets.UTF_8), ALGORITHM));
+        mac.init(new SecretKeySpec(secretKey.getBytes(UTF_8), ALGORITHM));
     }
 
-    /** Returns the fields with a signature over their values, in key order, and the body. */
-    synchronized SortedMap<String, String> signedFields(Request request) {
+    /** Returns the fields with the user's name and signature. */
+    SortedMap<String, String> signedFields(Request request) {
         SortedMap<String, String> fields = new TreeMap<>(request.fields);
         fields.put("AccessKey", accessKey);
-        String content = String.join("", fields.values()) + request.body;
-        byte[] signature = mac.doFinal(content.getBytes(StandardCharsets.UTF_8));
-        fields.put("Signature", Base64.getEncoder().encodeToString(signature));
+        fields.put("Signature", sign(fields, request.body.getBytes(UTF_8)));
         return fields;
+    }
+
+    /** Returns true if this user has signed a request. {@code body} may be null. */
+    public boolean verifies(Map<String, String> signedFields, byte[] body) {
+        SortedMap<String, String> fields = new TreeMap<>(signedFields);
+        byte[] signature = String.valueOf(fields.remove("Signature")).getBytes(UTF_8);
+        return accessKey.equals(fields.get("AccessKey"))
+                && MessageDigest.isEqual(sign(fields, body).getBytes(UTF_8), signature);
+    }
+
+    /** Signs the values of the fields, in key order, and the body. */
+    private synchronized String sign(SortedMap<String, String> fields, byte[] body) {
+        mac.update(String.join("", fields.values()).getBytes(UTF_8));
+        return Base64.getEncoder().encodeToString(mac.doFinal(body));
     }
 }

@@ -118,12 +118,16 @@ public class ClientTest {
     }
 
     @Test
-    public void signsNoRequestForNameServersOrControllers() throws Exception {
+    public void signsNoReadOfANameServer() throws Exception {
         client = new Client(useTls, new Signer("admin", "secret"));
         MockServer server = serve(Peer::echo);
 
-        for (int code : new int[] {100, 101, 102, 104, 105, 106, 205, 206, 219, 1002, 1005, 1006}) {
+        for (int code : new int[] {101, 105, 106, 206, 219}) {
             assertEquals("{}", call(server, new Request(code), LONG_MS).fields.toString());
+        }
+        for (int code : new int[] {100, 102, 104, 205, 1002, 1005, 1006, 1013}) {
+            assertTrue(
+                    call(server, new Request(code), LONG_MS).fields.get("Signature").isPresent());
         }
         assertTrue(
                 call(server, new Request(105).forProxy(), LONG_MS)

@@ -1,0 +1,60 @@
+//! Assesses who may use the ports that have no ACL: those of name servers, controllers and replication.
+
+use super::comparison::ObjectPair;
+use super::diff::Change;
+use super::verdict::{Verdict, harmful, reported_elsewhere_if};
+use super::{Effect, Severity};
+use crate::cluster::Role;
+use crate::cluster::access_control::{
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, GUESTS_OPTION, MEMBERS_OPTION, NAME_SERVERS_OPTION,
+};
+use crate::diagnostic::msg;
+
+/// Assesses a changed field in the Pod spec of a server; `None` if it does not concern these ports.
+pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    if !pair.is_rendered_by_rmq() {
+        return None;
+    }
+    let [was_closed, is_closed] = [&pair.old, &pair.new].map(|it| it.object.json.contains(MEMBERS_OPTION));
+    let is_switched = was_closed != is_closed;
+    Some(match path {
+        ["containers", _, "args", MEMBERS_OPTION] if is_switched => assess_switch(pair, change),
+        ["containers", _, "args", GUESTS_OPTION] if !is_switched => assess_guests(change),
+        ["containers", _, "args", GUESTS_OPTION | NAME_SERVERS_OPTION]
+        | ["containers", _, "volumeMounts", ADMINISTRATOR_DIR] => reported_elsewhere_if(is_switched),
+        ["volumes", name] if name.starts_with(ADMINISTRATOR_VOLUME) => reported_elsewhere_if(is_switched),
+        ["volumes", name, "secret", "secretName"] if name.starts_with(ADMINISTRATOR_VOLUME) => {
+            Verdict::Harmless("the cluster's own Pods need no signature")
+        }
+        _ => return None,
+    })
+}
+
+fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
+    if change.is_removal() {
+        let message = msg!("Any Pod can now change routes, start elections and copy the brokers' logs");
+        return harmful(Severity::Behind, message);
+    }
+    let service = change.new.as_str().and_then(|option| option.split_once('=')?.1.split('.').next());
+    if !service.is_some_and(|name| pair.new.side.has_object("Service", name)) {
+        return harmful(
+            Severity::Stop,
+            msg!("The servers reject each other without the Service that lists their Pods"),
+        );
+    }
+    if pair.new.component(Role::NameServer).is_none() {
+        return Verdict::Harmless("the cluster's own Pods keep their access");
+    }
+    let message = msg!("Name servers now accept changes only from this cluster, its guests and its administrator");
+    let help = msg!("If other clusters join these name servers, list them in `namesrv.guests`");
+    Effect::new(Severity::Behind, message).help(help).into()
+}
+
+fn assess_guests(change: &Change<'_>) -> Verdict {
+    let [old, new] = [change.old, change.new]
+        .map(|option| option.as_str().and_then(|option| option.split_once('=')).map_or("", |(_, guests)| guests));
+    if old.split_terminator(',').all(|guest| new.split(',').any(|kept| kept == guest)) {
+        return Verdict::Harmless("it only allows more clients");
+    }
+    harmful(Severity::Stop, msg!("The brokers of a removed guest can no longer register, and lose their routes"))
+}
