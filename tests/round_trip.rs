@@ -139,7 +139,8 @@ fn services_and_pdbs_are_linked_by_their_selectors() {
             let expected = if has_pod_services { group.members.len() } else { 0 };
             assert_eq!(pod_service_count, expected, "{}", example.name);
             let headless = example.inventory.services_of(workload).filter(|service| service.is_headless).count();
-            assert_eq!(headless, 1, "{}", example.name);
+            let has_members = example.inventory.services.iter().any(|it| it.identity.name.ends_with("-members"));
+            assert_eq!(headless, 1 + usize::from(has_members), "{}", example.name);
             let pdbs = example.inventory.budgets.iter().filter(|pdb| pdb.selects(workload)).count();
             assert_eq!(pdbs, 1, "{}: {}", example.name, group.stateful_set);
         }

@@ -48,6 +48,25 @@ spec:
   ipAddresses:
   - "192.168.1.176"
 ---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-members
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -205,6 +224,8 @@ spec:
         - "-Dtls.server.keyPath=/run/tls/tls.key"
         - "-Dtls.enable=true"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -265,6 +286,9 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -285,6 +309,10 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -516,9 +544,11 @@ spec:
         - "-Dtls.server.keyPath=/run/tls/tls.key"
         - "-Dtls.enable=true"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.controller.ControllerStartup
         - "-c"
         - "/etc/rocketmq/$(POD_NAME).conf"
@@ -602,6 +632,9 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -618,6 +651,10 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1149,6 +1186,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
+        - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

@@ -12,6 +12,25 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 automountServiceAccountToken: false
 ---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-members
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -181,6 +200,8 @@ spec:
         - "-Dtls.client.authServer=true"
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -246,6 +267,9 @@ spec:
         - name: ca-for-tls-verify
           mountPath: /run/tls-ca
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -272,6 +296,10 @@ spec:
           items:
           - key: ca.crt
             path: ca.crt
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -515,9 +543,11 @@ spec:
         - "-Dtls.client.authServer=true"
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.controller.ControllerStartup
         - "-c"
         - "/etc/rocketmq/$(POD_NAME).conf"
@@ -606,6 +636,9 @@ spec:
         - name: ca-for-tls-verify
           mountPath: /run/tls-ca
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -628,6 +661,10 @@ spec:
           items:
           - key: ca.crt
             path: ca.crt
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1172,6 +1209,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
+        - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

@@ -1596,25 +1596,42 @@ spec:
           value: "false"
         - name: LOGGING_CONFIG
           value: /etc/rmq-config/logback.xml
+        - name: SERVER_ADDRESS
+          value: "127.0.0.1"
         ports:
         - name: http
           containerPort: 8082
           protocol: TCP
         startupProbe:
-          tcpSocket:
-            port: 8082
+          exec:
+            command:
+            - grep
+            - "-qs"
+            - ":1F92 0*:0000 0A"
+            - /proc/net/tcp
+            - /proc/net/tcp6
           periodSeconds: 5
           timeoutSeconds: 5
           failureThreshold: 60
         livenessProbe:
-          tcpSocket:
-            port: 8082
+          exec:
+            command:
+            - grep
+            - "-qs"
+            - ":1F92 0*:0000 0A"
+            - /proc/net/tcp
+            - /proc/net/tcp6
           periodSeconds: 30
           timeoutSeconds: 10
           failureThreshold: 5
         readinessProbe:
-          tcpSocket:
-            port: 8082
+          exec:
+            command:
+            - grep
+            - "-qs"
+            - ":1F92 0*:0000 0A"
+            - /proc/net/tcp
+            - /proc/net/tcp6
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 3

@@ -345,6 +345,8 @@ pub struct ConfigMapVolume {
 pub struct SecretVolume {
     pub secret_name: String,
     #[serde(default)]
+    pub optional: bool,
+    #[serde(default)]
     pub items: Vec<KeyToPath>,
     pub default_mode: u32,
 }

@@ -96,7 +96,10 @@ impl VolumeBuilder {
             VolumeSource::Projected(source) => self.write_projected(source, dir),
             VolumeSource::ConfigMap(source) => self.write_config_map(source, dir),
             VolumeSource::Secret(source) => {
-                self.write_secret(&source.secret_name, &source.items, source.default_mode, dir)
+                match self.write_secret(&source.secret_name, &source.items, source.default_mode, dir)? {
+                    Err(_) if source.optional => create_directory(dir).map(|_| Ok(())),
+                    written => Ok(written),
+                }
             }
             VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, fs_group),
             VolumeSource::HostPath(source) => {
