@@ -83,7 +83,8 @@ fn exhaust_memory() {
 }
 
 /// Recurses `depth` times. `black_box` and the addition keep the optimiser from removing the stack frames.
+/// The frames are small, so that the engine's stack ends before the one in the guest's memory.
 fn overflow_stack(depth: u64) -> u64 {
-    let frame = std::hint::black_box([depth; 16]);
-    if depth == 0 { 0 } else { overflow_stack(depth - 1) + frame[0] }
+    let frame = std::hint::black_box(depth);
+    if depth == 0 { 0 } else { std::hint::black_box(overflow_stack(depth - 1)) + frame }
 }

@@ -126,6 +126,8 @@ fn run_upgrade(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
     old.apply(&old.objects)?;
     await_groups(&old, &[BROKER_GROUP], BROKERS_PER_GROUP, measured)?;
     faults::await_all_rollouts(&old)?;
+    // RocketMQ records a new epoch only if the previous one has a message.
+    check_smoke_test(&release)?;
     let stranger = testbed.network.add_pod("stranger")?;
     ensure_access(&old, &stranger, "controller", true)?;
 
@@ -144,7 +146,7 @@ fn run_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for (mode, settings, brokers) in [
         ("standalone", "namesrv.replicas=1", 1),
         ("replicated", "namesrv.replicas=1,broker.replicas=2", 2),
-        ("dledger", "namesrv.replicas=1", 3),
+        ("dledger", "namesrv.replicas=1,version=5.5.0,acceptKnownDataLoss=true", 3),
         ("controller", "controller.placement=namesrv", 3),
     ] {
         let settings = format!("{ACL},mode={mode},{settings}");
