@@ -14,6 +14,9 @@ pub(crate) const MEMBERS_OPTION: &str = "-Drmq.members";
 pub(crate) const GUESTS_OPTION: &str = "-Drmq.guests";
 pub(crate) const NAME_SERVERS_OPTION: &str = "-Drmq.nameServers";
 
+/// The JVM option by which a name server tells its own cluster from those that join it.
+pub(crate) const CLUSTER_OPTION: &str = "-Drmq.cluster";
+
 /// The administrator's Secret in name servers and controllers.
 pub(crate) const ADMINISTRATOR_VOLUME: &str = "rmq-administrator";
 pub(crate) const ADMINISTRATOR_DIR: &str = "/run/rmq-administrator";

@@ -5,7 +5,7 @@ use minijinja::context;
 use super::metadata::{Metadata, release_selector, string_map_subtree};
 use super::{ObjectRenderer, network, pod};
 use crate::cluster::access_control::{
-    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, GUESTS_OPTION, MEMBERS_OPTION, NAME_SERVERS_OPTION,
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, GUESTS_OPTION, MEMBERS_OPTION, NAME_SERVERS_OPTION,
 };
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -42,7 +42,10 @@ pub(super) fn name_server_options(cluster: &Cluster) -> impl Iterator<Item = Str
     let guests = &cluster.resolved().guests;
     let has_guests = cluster.closes_internal_ports() && !guests.is_empty();
     let guests = has_guests.then(|| format!("{GUESTS_OPTION}={}", guests.join(",")));
-    [controller_option(cluster), service_option(cluster, NAME_SERVERS_OPTION, &peers), guests].into_iter().flatten()
+    let name = cluster.closes_internal_ports().then(|| format!("{CLUSTER_OPTION}={}", cluster.cluster_name.as_str()));
+    [controller_option(cluster), service_option(cluster, NAME_SERVERS_OPTION, &peers), name, guests]
+        .into_iter()
+        .flatten()
 }
 
 fn service_option(cluster: &Cluster, option: &str, service: &str) -> Option<String> {

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -67,11 +68,11 @@ public final class NameServerGuard implements RPCHook {
                 continue;
             }
             Set<String> clusters = list.json().get("clusterAddrTable").members().keySet();
-            if (clusters.size() > 1) {
+            if (!Collections.singleton(System.getProperty("rmq.cluster")).containsAll(clusters)) {
                 System.out.println(
                         "rmq-agent: the clusters "
                                 + clusters
-                                + " share these name servers. With ACL, name servers reject the"
+                                + " use these name servers. With ACL, name servers reject the"
                                 + " brokers of other clusters. List them in namesrv.guests: see"
                                 + " docs/clients.md");
                 System.exit(1);

@@ -177,6 +177,7 @@ fn run_guests(harness: &mut Harness, measured: &mut Measurements) -> Result<()> 
     guest.name = "billing";
     let guest = guest.upgrade(&["--set", &format!("{settings},{},{}", join(0), join(1))])?;
     await_guest_routes(&host, 2)?;
+    faults::await_all_rollouts(&host)?;
 
     let host = host.upgrade(&["--set", "acl.enforce=true"])?;
     await_name_server_log(&host, "List them in namesrv.guests")?;
