@@ -18,6 +18,7 @@ struct Example {
     name: String,
     cluster: Cluster,
     inventory: Inventory,
+    has_members_service: bool,
 }
 
 fn load_examples() -> Vec<Example> {
@@ -31,7 +32,8 @@ fn load_example(path: &Path) -> Example {
     let cluster = pipeline::cluster(&sources, &input, &release).value.unwrap();
     let manifests = pipeline::render(&sources, &input, &release, &[]).value.unwrap();
     let name = path.file_stem().unwrap().to_str().unwrap().to_owned();
-    Example { name, cluster, inventory: discover(&manifest::yaml(&manifests.objects)) }
+    let has_members_service = manifests.objects.iter().any(|object| object.name == "rocketmq-members");
+    Example { name, cluster, inventory: discover(&manifest::yaml(&manifests.objects)), has_members_service }
 }
 
 fn discover(stream: &str) -> Inventory {
@@ -139,8 +141,7 @@ fn services_and_pdbs_are_linked_by_their_selectors() {
             let expected = if has_pod_services { group.members.len() } else { 0 };
             assert_eq!(pod_service_count, expected, "{}", example.name);
             let headless = example.inventory.services_of(workload).filter(|service| service.is_headless).count();
-            let has_members = example.inventory.services.iter().any(|it| it.identity.name.ends_with("-members"));
-            assert_eq!(headless, 1 + usize::from(has_members), "{}", example.name);
+            assert_eq!(headless, 1 + usize::from(example.has_members_service), "{}", example.name);
             let pdbs = example.inventory.budgets.iter().filter(|pdb| pdb.selects(workload)).count();
             assert_eq!(pdbs, 1, "{}: {}", example.name, group.stateful_set);
         }

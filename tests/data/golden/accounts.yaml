@@ -226,6 +226,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
+        - "-Drmq.cluster=DefaultCluster"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

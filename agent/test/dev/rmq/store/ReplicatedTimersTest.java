@@ -13,7 +13,7 @@ import org.junit.Test;
 
 import java.nio.ByteBuffer;
 
-public class ReplicatedTimersTest implements NettyRequestProcessor {
+public final class ReplicatedTimersTest implements NettyRequestProcessor {
     private final TimerCheckpoint checkpoint = new TimerCheckpoint();
     private boolean isReplicated = true;
     private final ReplicatedTimers timers =

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Retries through RocketMQ's remoting server on loopback. */
-public class RetryProcessorTest implements NettyRequestProcessor {
+public final class RetryProcessorTest implements NettyRequestProcessor {
     private enum Outcome {
         STORED,
         NOT_REPLICATED,
