@@ -95,7 +95,13 @@ fn ensure_access(release: &Release, source: &Host, mode: &str, is_open: bool) ->
         let is_admitted = match source.in_namespace(|| request.send(address, TIMEOUT))? {
             Ok(_) => true,
             Err(error) if ErrorResponse::is_denial(&error) => false,
-            Err(error) if request.code() == RequestCode::ElectMaster && error.is::<ErrorResponse>() => true,
+            // Neither request has a response with the code 0: DLedger reports success as 200.
+            Err(error)
+                if error.is::<ErrorResponse>()
+                    && matches!(request.code(), RequestCode::ElectMaster | RequestCode::RaftMetadata) =>
+            {
+                true
+            }
             Err(error) => return Err(error.context(name)),
         };
         attempts.push((name, is_admitted));
@@ -144,10 +150,10 @@ fn run_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let stranger = harness.testbed.network.add_pod("stranger")?;
     for (mode, settings, brokers) in [
+        ("controller", "controller.placement=namesrv", 3),
         ("standalone", "namesrv.replicas=1", 1),
         ("replicated", "namesrv.replicas=1,broker.replicas=2", 2),
         ("dledger", "namesrv.replicas=1,version=5.5.0,acceptKnownDataLoss=true", 3),
-        ("controller", "controller.placement=namesrv", 3),
     ] {
         let settings = format!("{ACL},mode={mode},{settings}");
         let release = Release::prepare(&harness.testbed, mode, &["--set", &settings], |_| Ok(()))?;
