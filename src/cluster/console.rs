@@ -2,6 +2,7 @@
 
 use super::{Fact, Process};
 use crate::values::{Ingress, ServiceType};
+use crate::yaml::Node;
 
 /// The variable that selects the address on which the console listens, and the value that admits no other Pod.
 pub(crate) const LISTEN_ADDRESS_VARIABLE: &str = "SERVER_ADDRESS";
@@ -38,7 +39,13 @@ impl Console {
 
     /// Returns true if the console listens only on its Pod's loopback address, which `kubectl port-forward` reaches.
     pub(crate) fn is_on_loopback(&self) -> bool {
-        self.login == Login::Nobody && !self.open && !self.is_outside()
+        let mut variables = self.process.workload.extra_env.iter();
+        let own =
+            variables.find(|variable| variable.get("name").and_then(Node::as_str) == Some(LISTEN_ADDRESS_VARIABLE));
+        match own {
+            Some(variable) => variable.get("value").and_then(Node::as_str) == Some(LOOPBACK),
+            None => self.login == Login::Nobody && !self.open && !self.is_outside(),
+        }
     }
 
     /// Returns the field that exposes the console without TLS, if there is one.

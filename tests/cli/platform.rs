@@ -177,3 +177,20 @@ fn plan_announces_the_drop_to_one_proxy() {
         assert_eq!((output.code, output.stdout.contains("down to one")), (0, drops), "{}", output.transcript());
     }
 }
+
+#[test]
+fn the_dashboard_has_an_address_unless_it_listens_on_loopback() {
+    for (console, is_listed) in [
+        ("{}", false),
+        ("{auth: {open: true}}", true),
+        ("{extraEnv: [{name: SERVER_ADDRESS, value: 0.0.0.0}]}", true),
+        ("{auth: {open: true}, extraEnv: [{name: SERVER_ADDRESS, value: 127.0.0.1}]}", false),
+    ] {
+        let values = format!("console: {console}\n");
+        let manifests = run(&["render", "-f"], &values).success();
+        for input in [&values, &manifests] {
+            let table = run(&["addresses", "-f"], input).success();
+            assert_eq!(table.contains("rocketmq-console:8082"), is_listed, "{console}\n{table}");
+        }
+    }
+}

@@ -274,6 +274,10 @@ fn guests_and_the_dashboards_address_are_assessed() {
         assert_eq!(worst_severity(&removal), Some(Severity::Stop), "{}", plan_text(&removal));
     }
 
+    let without_agent = render("acl: {enabled: true, adminSecret: a, sync: create}\nagent: {enabled: false}");
+    let reopened = assess(&guests(""), &without_agent);
+    assert!(plan_text(&reopened).contains("Any Pod can now change routes"), "{}", plan_text(&reopened));
+
     let (closed, open) = (render("{}"), render("console: {auth: {open: true}}"));
     assert_eq!(worst_severity(&assess(&closed, &open)), Some(Severity::Stop));
     assert!(plan_text(&assess(&open, &closed)).contains("only with `kubectl port-forward`"));

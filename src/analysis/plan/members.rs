@@ -35,7 +35,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     if change.is_removal() {
         let message = msg!("Any Pod can now change routes, start elections and copy the brokers' logs");
-        return harmful(Severity::Behind, message);
+        return harmful(Severity::Stop, message);
     }
     let service = change.new.as_str().and_then(|option| option.split_once('=')?.1.split('.').next());
     if !service.is_some_and(|name| pair.new.side.has_object("Service", name)) {

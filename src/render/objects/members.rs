@@ -37,15 +37,15 @@ pub(super) fn broker_option(cluster: &Cluster, group: &BrokerGroup) -> Option<St
 }
 
 /// Returns the JVM options of the name servers.
-pub(super) fn name_server_options(cluster: &Cluster) -> impl Iterator<Item = String> {
+pub(super) fn name_server_options(cluster: &Cluster) -> Vec<String> {
+    let Some(members) = controller_option(cluster) else { return Vec::new() };
     let peers = naming::headless(&naming::name_servers(&cluster.release.name));
     let guests = &cluster.resolved().guests;
-    let has_guests = cluster.closes_internal_ports() && !guests.is_empty();
-    let guests = has_guests.then(|| format!("{GUESTS_OPTION}={}", guests.join(",")));
-    let name = cluster.closes_internal_ports().then(|| format!("{CLUSTER_OPTION}={}", cluster.cluster_name.as_str()));
-    [controller_option(cluster), service_option(cluster, NAME_SERVERS_OPTION, &peers), name, guests]
-        .into_iter()
-        .flatten()
+    let mut options = vec![members];
+    options.extend(service_option(cluster, NAME_SERVERS_OPTION, &peers));
+    options.push(format!("{CLUSTER_OPTION}={}", cluster.cluster_name.as_str()));
+    options.extend((!guests.is_empty()).then(|| format!("{GUESTS_OPTION}={}", guests.join(","))));
+    options
 }
 
 fn service_option(cluster: &Cluster, option: &str, service: &str) -> Option<String> {

@@ -52,6 +52,7 @@ mod hardened;
 pub mod harness;
 mod helm;
 mod host_network;
+mod idle_epoch;
 mod idle_queues;
 pub mod java_client;
 mod known_defect;
@@ -303,6 +304,7 @@ pub const ALL: &[&Scenario] = &[
     &status::SCENARIO,
     &status::OTHER_CHART,
     &status::scale::SCENARIO,
+    &idle_epoch::SCENARIO,
     &idle_queues::SCENARIO,
     &idle_queues::REPLICATED,
     &idle_queues::DLEDGER,

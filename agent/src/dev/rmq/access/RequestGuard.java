@@ -71,6 +71,7 @@ public final class RequestGuard implements RequestPipeline {
     private boolean isSigned(RemotingCommand request) {
         try {
             return request.getExtFields() != null
+                    && request.getExtFields().containsKey("Signature")
                     && new Signer(read("username"), read("password"))
                             .verifies(request.getExtFields(), request.getBody());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException noSecret) {

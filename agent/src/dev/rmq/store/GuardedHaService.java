@@ -12,7 +12,6 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
-import org.apache.rocketmq.store.ha.autoswitch.EpochFileCache;
 import org.rocksdb.RocksDBException;
 
 import java.io.IOException;
@@ -77,7 +76,11 @@ final class GuardedHaService extends ReplicationPort.Elected implements Replicat
         try {
             epochFile.repair();
             super.init(started);
-            epochFile.install((EpochFileCache) epochCache.get(this));
+            EpochHistory history =
+                    new EpochHistory(config.getStorePathEpochFile(), store::getMaxPhyOffset);
+            epochFile.install(history);
+            history.initCacheFromEntries(getEpochEntries());
+            epochCache.set(this, history);
         } catch (IllegalAccessException e) {
             throw new IOException(e);
         }

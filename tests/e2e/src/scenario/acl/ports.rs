@@ -132,8 +132,6 @@ fn run_upgrade(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
     old.apply(&old.objects)?;
     await_groups(&old, &[BROKER_GROUP], BROKERS_PER_GROUP, measured)?;
     faults::await_all_rollouts(&old)?;
-    // RocketMQ records a new epoch only if the previous one has a message.
-    check_smoke_test(&release)?;
     let stranger = testbed.network.add_pod("stranger")?;
     ensure_access(&old, &stranger, "controller", true)?;
 

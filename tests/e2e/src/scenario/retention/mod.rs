@@ -1,7 +1,7 @@
 //! Brokers on small volumes keep every message until it is consumed, and reject new ones when they are full.
 
 pub mod cost;
-mod pending;
+pub mod pending;
 pub mod restored;
 pub mod stock;
 

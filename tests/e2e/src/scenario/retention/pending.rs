@@ -132,7 +132,7 @@ fn pop(release: &Release) -> Result<Response> {
     pop_from(release, POP_GROUP, POP_TOPIC, INVISIBLE_MS)
 }
 
-fn pop_from(release: &Release, group: &str, topic: &str, invisible_ms: u64) -> Result<Response> {
+pub fn pop_from(release: &Release, group: &str, topic: &str, invisible_ms: u64) -> Result<Response> {
     let request = Request::new(RequestCode::Pop)
         .with_field("consumerGroup", group)
         .with_field("topic", topic)
