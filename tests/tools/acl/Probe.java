@@ -38,6 +38,9 @@ public final class Probe {
 
     private interface Check {
         void run(RemotingCommand request) throws Exception;
+
+        default void close() throws Exception {
+        }
     }
 
     private Probe() {
@@ -73,6 +76,7 @@ public final class Probe {
                 }
             }
         }
+        check.close();
     }
 
     private static Check oldChecks() throws Exception {
@@ -109,9 +113,22 @@ public final class Probe {
                 return CLIENT;
             }
         }.pipeline().firstContext();
-        return request -> {
-            execute.invoke(authentication, context, request);
-            execute.invoke(authorization, context, request);
+        return new Check() {
+            @Override
+            public void run(RemotingCommand request) throws Exception {
+                execute.invoke(authentication, context, request);
+                execute.invoke(authorization, context, request);
+            }
+
+            /** An open RocksDB can abort the exiting JVM. */
+            @Override
+            public void close() throws Exception {
+                for (String name : new String[] {"authentication.factory.Authentication", "authorization.factory.Authorization"}) {
+                    Object provider = Class.forName(PACKAGE + "auth." + name + "Factory")
+                        .getMethod("getMetadataProvider", config.getClass()).invoke(null, config);
+                    provider.getClass().getMethod("shutdown").invoke(provider);
+                }
+            }
         };
     }
 
