@@ -1,10 +1,8 @@
-# ACL and TLS: each client authenticates as an ACL user, limited by its rules. Passwords and the private key are in Secrets.
-# Replication and elections use neither ACL nor TLS, so NetworkPolicies restrict access to their ports.
+# Your own ACL users and Secrets, and TLS. The values name every Secret, so no Job or Role is rendered.
 mode: controller
 version: 5.5.0
 
 acl:
-  enabled: true
   adminSecret: rocketmq-admin
   users:
   - name: orders
@@ -23,9 +21,6 @@ tls:
 topics:
 - name: orders
 - name: payments
-
-networkPolicy:
-  enabled: true
 
 proxy:
   enabled: true

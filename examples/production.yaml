@@ -1,5 +1,5 @@
-# A production cluster: ACL, verified TLS, a list of allowed clients, three zones, sized volumes and alerts.
-# It needs three Secrets (see docs/security.md), nodes in three zones, and the Prometheus Operator.
+# A production cluster: its own ACL users, verified TLS, a client list, three zones, sized volumes and alerts.
+# It needs a TLS Secret (see docs/security.md), nodes in three zones, and the Prometheus Operator.
 mode: controller
 version: 5.5.0
 zones: 3
@@ -21,13 +21,11 @@ topics:
 - name: orders
 
 acl:
-  enabled: true
-  adminSecret: rocketmq-admin
-  # Changes to the users and their Secrets take effect without a restart. Users that are not listed are deleted.
+  # Users that are not listed are deleted, even if they were made by hand.
   sync: prune
   users:
+  # A Job generates the password, in the Secret RELEASE-user-orders.
   - name: orders
-    secret: orders-account
     rules:
     - topic: orders
     - group: orders-readers
@@ -40,9 +38,8 @@ tls:
   verify: true
 
 networkPolicy:
-  enabled: true
   clients:
-  # Name servers have no authentication, so give direct access only to applications that you trust.
+  # Name servers show every topic and broker to the clients with direct access.
   - namespace: shop
   - namespace: partners
     proxiesOnly: true
@@ -60,7 +57,6 @@ controller:
   size: 20Gi
   resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
 
-# The default requests of the name servers and the controllers do not cover their JVMs.
 namesrv:
   resources: {requests: {memory: 384Mi}, limits: {memory: 768Mi}}
 

@@ -4,6 +4,10 @@ mode: dledger       # can lose acknowledged messages if several nodes lose power
 version: 4.9.7
 timezone: Asia/Shanghai
 
+# RocketMQ 4.9 has no usable ACL: anyone who can reach a broker has full access.
+acl:
+  enabled: false
+
 nodes:
 - name: node1
   address: 192.168.1.176

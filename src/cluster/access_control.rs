@@ -17,7 +17,13 @@ pub(crate) const NAME_SERVERS_OPTION: &str = "-Drmq.nameServers";
 /// The JVM option by which a name server tells its own cluster from those that join it.
 pub(crate) const CLUSTER_OPTION: &str = "-Drmq.cluster";
 
-/// The administrator's Secret in name servers and controllers.
+/// The JVM option with the broker that a server asks whether the cluster is still open (`LockoutGuard.java`).
+pub(crate) const FIRST_BROKER_OPTION: &str = "-Drmq.firstBroker";
+
+/// The label of the Pods that enforce ACL. The default NetworkPolicies select no other Pod.
+pub(crate) const ENFORCING_LABEL: (&str, &str) = ("rmq.dev/acl", "enforced");
+
+/// The administrator's Secret in name servers, controllers and the Secrets Job.
 pub(crate) const ADMINISTRATOR_VOLUME: &str = "rmq-administrator";
 pub(crate) const ADMINISTRATOR_DIR: &str = "/run/rmq-administrator";
 
@@ -29,6 +35,28 @@ impl Cluster {
 
     pub(crate) fn enforces_acl(&self) -> bool {
         self.acl.as_ref().is_some_and(|acl| acl.enforce)
+    }
+
+    /// Returns true if the Pods of a role reject clients without credentials, at least for changes.
+    pub(crate) fn is_enforcing(&self, role: Role) -> bool {
+        match role {
+            Role::Broker | Role::Proxy => self.enforces_acl(),
+            Role::NameServer | Role::Controller => self.closes_internal_ports(),
+            _ => false,
+        }
+    }
+
+    pub(crate) fn has_network_policies(&self) -> bool {
+        self.network_policies.unwrap_or_else(|| self.enforces_acl())
+    }
+
+    /// Returns true if a NetworkPolicy selects the Pods of a role.
+    ///
+    /// Policies add up, so one that admits clients opens a default-deny namespace. By default, only Pods that enforce
+    /// ACL therefore get one, unless the values list the clients.
+    pub(crate) fn has_network_policy(&self, role: Role) -> bool {
+        self.network_policies
+            .unwrap_or_else(|| self.is_enforcing(role) || (self.enforces_acl() && self.allowed_clients().is_some()))
     }
 
     /// Returns true if name servers, controllers and replication admit only the cluster's Pods and its administrator.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Cluster;
-use crate::values::{AccessRule, AclSync, Permission, SyncMode};
+use crate::values::{AccessRule, AclPod, AclSync, Permission, SyncMode};
 
 /// The key of the file in the sync's ConfigMap.
 pub(crate) const SYNC_FILE: &str = "users";
@@ -125,6 +125,11 @@ impl Cluster {
     /// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
     pub(crate) fn acl_sync(&self) -> Option<&AclSync> {
         self.resolved().acl_sync.as_ref()
+    }
+
+    /// Returns the `aclSync` section, if the sync or the Secrets Job is rendered.
+    pub(crate) fn acl_pod(&self) -> Option<&AclPod> {
+        self.acl_sync().map(|sync| &sync.pod).or_else(|| Some(&self.secrets_job()?.pod))
     }
 
     /// Returns the ACL users; `None` without ACL.

@@ -61,7 +61,7 @@ impl Cluster {
             _ if !self.has_agent() => false,
             Role::Broker => true,
             Role::Proxy => self.proxies.is_some(),
-            Role::Topics => self.topics.is_some() || self.acl_sync().is_some(),
+            Role::Topics => self.topics.is_some() || self.acl_pod().is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
             Role::NameServer => !self.shares_name_servers(),
             Role::Controller => self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some()),

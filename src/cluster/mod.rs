@@ -28,6 +28,7 @@ mod resolve;
 pub(crate) mod retention;
 mod role;
 pub(crate) mod scripts;
+pub(crate) mod secrets;
 pub(crate) mod threads;
 
 use std::collections::BTreeMap;
@@ -115,8 +116,8 @@ pub struct Cluster {
     pub(crate) tls: Option<Fact<Tls>>,
     /// True if Pods set their UID and GID; otherwise the platform assigns them.
     pub(crate) has_fixed_ids: bool,
-    /// True if NetworkPolicies restrict ingress to the required ports.
-    pub(crate) has_network_policies: bool,
+    /// `networkPolicy.enabled`.
+    pub(crate) network_policies: Option<bool>,
     /// The logging settings of RocketMQ's servers.
     pub(crate) logs: Logs,
     /// RocketMQ Dashboard, if enabled.

@@ -62,6 +62,10 @@ pub(crate) const CA_VARIABLE: &str = "RMQ_TLS_CA";
 /// scripts, so an upgrade must create a new ConfigMap instead of changing the old one.
 pub(crate) const CONFIG_MAP_V2_SUFFIX: &str = "-v2";
 
+/// The name suffix of the brokers' and proxies' ConfigMaps with ACL. A Pod of an open cluster that restarts during an
+/// upgrade must not load that config.
+pub(crate) const CONFIG_MAP_ACL_SUFFIX: &str = "-acl";
+
 /// The length of the content hash in a Job's name.
 pub(crate) const CONTENT_HASH_LENGTH: usize = 6;
 
@@ -103,6 +107,30 @@ suffixed! {
 /// Returns the name of the ACL sync's Deployment and ConfigMap.
 pub(crate) fn acl_sync(release: &str) -> String {
     format!("{release}-acl-sync")
+}
+
+/// Returns the name of the Secrets Job's ServiceAccount, Role and RoleBinding.
+pub(crate) fn secrets_account(release: &str) -> String {
+    format!("{release}-secrets")
+}
+
+/// Returns the name of the Job that creates Secrets. A Job is immutable, so its name includes a content hash.
+pub(crate) fn secrets_job(release: &str, content_hash: &str) -> String {
+    format!("{release}-secrets-{content_hash}")
+}
+
+/// Returns the name of the administrator's generated Secret.
+pub(crate) fn admin_secret(release: &str) -> String {
+    format!("{release}-admin")
+}
+
+/// Returns the name of a user's generated Secret. If the user name must be rewritten, a hash keeps the result unique.
+pub(crate) fn user_secret(release: &str, user: &str) -> String {
+    let name = user.to_ascii_lowercase().replace(['_', '.'], "-");
+    if name == user && !name.ends_with('-') {
+        return format!("{release}-user-{name}");
+    }
+    format!("{release}-user-{name}-{:.CONTENT_HASH_LENGTH$}", crate::k8s::digest::hex(user.as_bytes()))
 }
 
 /// Returns the name of a broker group's StatefulSet. The first group has no index in its name.

@@ -16,6 +16,7 @@ mod survival;
 
 use crate::analysis::lint::values::checked_cluster;
 use crate::cluster::acl_users::SYNC_COMPONENT;
+use crate::cluster::secrets::SECRETS_COMPONENT;
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostics, Report, Severity};
@@ -190,6 +191,9 @@ fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, Str
     }
     if cluster.acl_sync().is_some() {
         record_image_use(&mut uses, &cluster.image.reference, &cluster.image.origin, SYNC_COMPONENT);
+    }
+    if cluster.secrets_job().is_some() {
+        record_image_use(&mut uses, &cluster.image.reference, &cluster.image.origin, SECRETS_COMPONENT);
     }
     for process in cluster.processes() {
         let containers = process.workload.init_containers.iter().chain(&process.workload.sidecars);

@@ -138,12 +138,14 @@ impl Rendered {
 
     /// Returns true if `name` is the object's current name, or the name that earlier `rmq` versions gave the object.
     pub(crate) fn is_named(&self, name: &str) -> bool {
-        name == self.name || self.former_name() == Some(name)
+        name == self.name || self.former_names().any(|former| former == name)
     }
 
-    /// Returns the name that earlier `rmq` versions gave this ConfigMap, if it differs.
-    pub(crate) fn former_name(&self) -> Option<&str> {
-        if self.kind == "ConfigMap" { self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX) } else { None }
+    /// Returns the other names that earlier `rmq` versions gave this ConfigMap. Stored values may use them.
+    pub(crate) fn former_names(&self) -> impl Iterator<Item = &str> {
+        let without_acl = self.name.strip_suffix(naming::CONFIG_MAP_ACL_SUFFIX);
+        let without_v2 = without_acl.unwrap_or(&self.name).strip_suffix(naming::CONFIG_MAP_V2_SUFFIX);
+        without_acl.into_iter().chain(without_v2).filter(|_| self.kind == "ConfigMap")
     }
 
     /// Returns true for the ConfigMaps that hold the Java agent and the ACL provider.

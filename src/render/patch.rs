@@ -1,6 +1,6 @@
 //! Applies the user's patches to the rendered objects.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use super::patch_repair;
 use crate::cluster::{Cluster, Role};
@@ -52,7 +52,10 @@ pub(crate) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     }
     // Extra volumes may still refer to ConfigMaps by the names from earlier `rmq` versions. Such workloads are stale,
     // and are updated even if no patch targets them.
-    let former_names: BTreeSet<String> = objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect();
+    let mut former_names = BTreeMap::new();
+    for object in objects.iter() {
+        former_names.extend(object.former_names().map(|former| (former.to_owned(), object.name.clone())));
+    }
     let stale = cluster
         .processes()
         .filter(|process| patch_repair::uses_former_name(&process.workload.extra_volumes, &former_names));

@@ -2,12 +2,11 @@
 //!
 //! They were written before `rmq` replaced its shell scripts with a Java agent.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use crate::cluster::agent_command;
 use crate::cluster::naming::{
-    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX, IMAGE_CHECK_CONTAINER,
-    SCRIPTS_VOLUME,
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, IMAGE_CHECK_CONTAINER, SCRIPTS_VOLUME,
 };
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
@@ -144,15 +143,15 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
 }
 
 /// Returns true if a volume refers to a ConfigMap by one of `former_names`, the names from earlier `rmq` releases.
-pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
+pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeMap<String, String>) -> bool {
     let projected =
         volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
     let config_maps = volumes.iter().chain(projected).filter_map(|source| source.get("configMap"));
-    config_maps.filter_map(name).any(|config_map_name| former_names.contains(config_map_name))
+    config_maps.filter_map(name).any(|config_map_name| former_names.contains_key(config_map_name))
 }
 
 /// Replaces each of `former_names` in the volumes of a workload with the ConfigMap's current name.
-pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeSet<String>) {
+pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeMap<String, String>) {
     let Some(pod_spec) = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)) else { return };
     let Some(volumes) = items_mut(pod_spec, "volumes") else { return };
     for volume in volumes {
@@ -165,11 +164,11 @@ pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeS
 }
 
 /// Updates `configMap.name` of a volume or of a projected volume source, if it is one of `former_names`.
-fn update_config_map_name(source: &mut Node, former_names: &BTreeSet<String>) {
+fn update_config_map_name(source: &mut Node, former_names: &BTreeMap<String, String>) {
     if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
-        && former_names.contains(name)
+        && let Some(current) = former_names.get(name)
     {
-        name.push_str(CONFIG_MAP_V2_SUFFIX);
+        name.clone_from(current);
     }
 }
 

@@ -18,8 +18,8 @@ pub(super) fn select_objects(cluster: &Cluster, objects: Vec<Rendered>, only: &[
     for object in &objects {
         if only.is_empty() || only.iter().any(|selector| object.component.matches(selector)) {
             roles.extend(object.component.role());
-            // The ACL sync mounts the same jar as the topics Job.
-            roles.extend((object.template == render::objects::ACL_SYNC_TEMPLATE).then_some(Role::Topics));
+            // These Pods mount the same jar as the topics Job.
+            roles.extend(render::objects::ACL_POD_TEMPLATES.contains(&object.template).then_some(Role::Topics));
         }
     }
     roles.dedup();

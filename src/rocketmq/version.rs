@@ -16,6 +16,9 @@ pub struct Version {
 }
 
 impl Version {
+    /// The first version for which `rmq` has ACL: its brokers sign their requests to each other.
+    pub(crate) const FIRST_WITH_ACL: Self = Self::new(5, 3, 0);
+
     /// Creates a version.
     pub const fn new(major: u16, minor: u16, patch: u16) -> Self {
         Self { major, minor, patch }

@@ -184,10 +184,13 @@ pub(super) fn with_defaults(user_values: &Node) -> Node {
     let mut values = defaults::section_with_defaults(ROOT, Some(user_values));
     let specified = |key: &str| user_values.get(key).and_then(Node::as_str);
     let mode = super::mode_of(specified("mode"), specified("version"));
-    // Two defaults depend on other values: `mode` itself, and the field, if any, whose default this mode overrides.
+    // These defaults depend on other values: `mode`, the field whose default this mode overrides, and `acl.users`.
     let mode_field = (FieldPath::from(["mode"]), mode.as_str().into());
     let overridden_field = fields::mode_default(mode);
-    for (path, default) in [mode_field].into_iter().chain(overridden_field) {
+    let acl = |key: &str| user_values.get_path(&["acl", key]).filter(|node| node.value != crate::yaml::Value::Null);
+    let has_app = acl("users").is_none() && acl("adminSecret").and_then(Node::as_str).is_none_or(str::is_empty);
+    let users = has_app.then(|| (FieldPath::from(["acl", "users"]), fields::default_users()));
+    for (path, default) in [mode_field].into_iter().chain(overridden_field).chain(users) {
         // Only a value that the user set has a source location.
         let is_unset = values.at(&path).is_some_and(|field| field.location.is_none());
         if is_unset {

@@ -260,19 +260,15 @@ impl StarterWriter {
 
     fn write_production_sections(&mut self, options: &Starter) {
         self.write_section("acl");
-        self.write_field("", "acl.enabled", "true");
-        self.write_string("acl.adminSecret", &format!("{}-admin", options.name));
         self.write_string("acl.sync", "prune");
         self.write_section("acl.users");
         self.write_line(2, "- name: orders");
-        self.write_line(4, "secret: orders-account");
         self.write_line(4, "rules: [{topic: orders}, {group: orders-readers, allow: sub}]");
         self.write_section("tls");
         self.write_field("", "tls.enabled", "true");
         self.write_string("tls.secret", &format!("{}-tls", options.name));
         self.write_field("", "tls.verify", "true");
         self.write_section("networkPolicy");
-        self.write_field("", "networkPolicy.enabled", "true");
         self.write_section("networkPolicy.clients");
         let comment = Localized(
             "Name your application's namespace. Do not run it in RocketMQ's: whoever can create a Pod there can read \

@@ -3,18 +3,88 @@
 use std::collections::BTreeSet;
 
 use super::{ResolveInput, drop_limited_default_requests, resolve_resources};
-use crate::cluster::{Cluster, Role};
-use crate::diagnostic::{Diagnostics, Message, code, msg};
+use crate::cluster::secrets::ADMINISTRATOR;
+use crate::cluster::{Cluster, Fact, Role, naming};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::rocketmq::Version;
 use crate::values::schema::{decode, defaults};
-use crate::values::{ACL_SYNC_WORKLOAD, AccessRule, AclSync, SyncMode, User, Workload};
+use crate::values::{
+    ACL_SYNC_WORKLOAD, AccessRule, Acl, AclPod, AclSync, GeneratedSecret, SecretsJob, SyncMode, User, Workload,
+};
 use crate::yaml::{Node, Value};
 
+/// The broker.conf keys of an ACL that is set up by hand.
+const MANUAL_ACL_KEYS: [&str; 3] = ["aclEnable", "authenticationEnabled", "authorizationEnabled"];
+
+/// Returns the ACL settings, with the name of every Secret.
+pub(super) fn acl(
+    input: &ResolveInput<'_>,
+    release: &str,
+    version: Version,
+    diagnostics: &mut Diagnostics,
+) -> Option<Fact<Acl>> {
+    let mut acl = Some(&input.values.acl).filter(|acl| acl.enabled)?.clone();
+    if !input.loaded.is_set("acl.enabled")
+        && let Some(error) = unstated_open_cluster(input, version)
+    {
+        diagnostics.push(error);
+        return None;
+    }
+    if acl.admin_secret.is_empty() {
+        acl.admin_secret = naming::admin_secret(release);
+    }
+    for user in acl.users.iter_mut().filter(|user| user.secret.is_empty()) {
+        user.secret = naming::user_secret(release, &user.name);
+    }
+    Some(input.field_fact("acl.enabled", acl))
+}
+
+/// Returns the error for values with which the default ACL cannot work.
+fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<Diagnostic> {
+    let error = |field: &str, message: Message| {
+        let note = "without ACL, anyone who can reach a broker can read, send and delete all messages";
+        Some(input.field_fact(field, ()).error(code::CONTRADICTION, message).note(note))
+    };
+    if version < Version::FIRST_WITH_ACL {
+        let message =
+            msg!("ACL requires RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, version);
+        let help = "set `acl.enabled: false` to run an open cluster, and restrict it with `networkPolicy`";
+        return Some(error("version", message)?.help(help));
+    }
+    if !input.values.acl.admin_secret.is_empty() {
+        return None;
+    }
+    if !input.values.agent.enabled {
+        let help = "set `acl.enabled: false` to run an open cluster; or set `acl.adminSecret`, each user's `secret` \
+                    and `acl.sync: create`";
+        return Some(error("agent.enabled", msg!("the default ACL needs the agent"))?.help(help));
+    }
+    let fields = ["config", "configUnchecked"].map(|map| MANUAL_ACL_KEYS.map(|key| format!("broker.{map}.{key}")));
+    let field = fields.as_flattened().iter().find(|field| input.loaded.is_set(field))?;
+    let help = "set `acl.enabled: false` to leave ACL to your own config, or remove this key";
+    Some(error(field, msg!("`{}` conflicts with the default ACL", field))?.help(help))
+}
+
+/// Returns the Job for the Secrets that the values do not name.
+pub(super) fn secrets_job(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<SecretsJob> {
+    let (written, acl) = (&input.values.acl, cluster.acl.as_ref()?);
+    let mut secrets = Vec::new();
+    for (_, user) in written.users.iter().zip(&acl.users).filter(|(written, _)| written.secret.is_empty()) {
+        secrets.push(GeneratedSecret { name: user.secret.clone(), user: user.name.clone(), is_administrators: false });
+    }
+    if written.admin_secret.is_empty() {
+        let (name, user) = (acl.admin_secret.clone(), ADMINISTRATOR.to_owned());
+        secrets.push(GeneratedSecret { name, user, is_administrators: true });
+    }
+    if secrets.is_empty() { None } else { Some(SecretsJob { secrets, pod: acl_pod(input)? }) }
+}
+
 /// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
-pub(super) fn acl_sync(input: &ResolveInput<'_>) -> Option<AclSync> {
-    let acl = &input.values.acl;
+pub(super) fn acl_sync(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<AclSync> {
+    let acl = cluster.acl.as_ref()?;
     let mode =
         input.yaml_node_at("acl.sync").and_then(Node::as_str).map_or(Some(SyncMode::Managed), SyncMode::parse)?;
-    if !acl.enabled || mode == SyncMode::Create {
+    if mode == SyncMode::Create {
         return None;
     }
     let mut monitors = BTreeSet::new();
@@ -23,12 +93,16 @@ pub(super) fn acl_sync(input: &ResolveInput<'_>) -> Option<AclSync> {
             monitors.insert(user.name.clone());
         }
     }
+    Some(AclSync { mode, monitors, pod: acl_pod(input)? })
+}
+
+fn acl_pod(input: &ResolveInput<'_>) -> Option<AclPod> {
     let written = defaults::section_with_defaults(ACL_SYNC_WORKLOAD, input.yaml_node_at("aclSync"));
     let mut workload = super::platform::with_inherited(input, "aclSync", &decode::<Workload>(&written).ok()?);
     super::platform::restore_locations(input, "aclSync", &mut workload);
     let mut resources = resolve_resources(input, "aclSync.resources", &workload.resources);
     drop_limited_default_requests(input, &mut resources);
-    Some(AclSync { mode, monitors, workload, resources: resources.into() })
+    Some(AclPod { workload, resources: resources.into() })
 }
 
 fn is_monitor(input: &ResolveInput<'_>, index: usize) -> bool {
@@ -36,18 +110,14 @@ fn is_monitor(input: &ResolveInput<'_>, index: usize) -> bool {
     user.and_then(|user| user.get("monitor")).is_some_and(|monitor| monitor.value == Value::Bool(true))
 }
 
-/// If ACL is enabled, reports a missing `acl.adminSecret`, duplicate users and invalid rules.
+/// If ACL is enabled, reports Secrets that cannot be generated, duplicate users and invalid rules.
 pub(super) fn check_acl_users(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let acl = &input.values.acl;
-    if !acl.enabled {
+    if cluster.acl.is_none() {
         return;
     }
-    if acl.admin_secret.is_empty() {
-        let is_admin = true;
-        let create_command = secret_command(&cluster.release.namespace, "rocketmq-admin", is_admin);
-        let error = input.invalid_value("acl.enabled", "`acl.adminSecret` is required when ACL is enabled");
-        let error = error.note("brokers, proxies and tools authenticate with the credentials in this Secret");
-        diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", create_command)));
+    let acl = &input.values.acl;
+    if !cluster.has_agent() {
+        check_secrets_are_named(input, cluster, diagnostics);
     }
     let mut names = BTreeSet::new();
     for (index, user) in acl.users.iter().enumerate() {
@@ -55,6 +125,11 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, cluster: &Cluster, diagn
             let error =
                 input.invalid_value(&format!("acl.users[{index}].name"), msg!("duplicate ACL user `{}`", user.name));
             diagnostics.push(error.help("merge all rules of this user into one entry"));
+        }
+        if user.name == ADMINISTRATOR && acl.admin_secret.is_empty() {
+            let message = msg!("`{}` is the name of the generated administrator", ADMINISTRATOR);
+            let error = input.invalid_value(&format!("acl.users[{index}].name"), message);
+            diagnostics.push(error.help("rename this user, or name your own Secret in `acl.adminSecret`"));
         }
         check_acl_rules(input, index, user, diagnostics);
         if cluster.acl_sync().is_none() {
@@ -66,6 +141,24 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, cluster: &Cluster, diagn
         }
     }
     check_sync(input, cluster, diagnostics);
+}
+
+fn check_secrets_are_named(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let mut report = |at: &str, field: &str, secret: &str, is_admin: bool| {
+        let error = input.invalid_value(at, msg!("`{}` is required without the agent, which generates Secrets", field));
+        let command = secret_command(&cluster.release.namespace, secret, is_admin);
+        diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", command)));
+    };
+    let (acl, release) = (&input.values.acl, &cluster.release.name);
+    if acl.admin_secret.is_empty() {
+        report("agent.enabled", "acl.adminSecret", &naming::admin_secret(release), true);
+    }
+    for (index, user) in acl.users.iter().enumerate() {
+        let at = format!("acl.users[{index}].name");
+        if user.secret.is_empty() && input.loaded.is_set(&at) {
+            report(&at, &format!("acl.users[{index}].secret"), &naming::user_secret(release, &user.name), false);
+        }
+    }
 }
 
 fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {

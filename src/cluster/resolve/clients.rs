@@ -1,7 +1,7 @@
 //! Resolves and validates `networkPolicy.clients` and `namesrv.guests`.
 
 use super::ResolveInput;
-use crate::cluster::Fact;
+use crate::cluster::{Cluster, Fact};
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::k8s::cidr::Cidr;
 use crate::values::AllowedClient;
@@ -13,9 +13,10 @@ const FIELD: &str = "networkPolicy.clients";
 const MAX_CLIENTS: usize = 256;
 
 /// Returns the client list; `None` if the NetworkPolicies allow every source, or are disabled.
-pub(super) fn allowed_clients(input: &ResolveInput<'_>) -> Option<Fact<Vec<AllowedClient>>> {
+pub(super) fn allowed_clients(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Fact<Vec<AllowedClient>>> {
     let policy = &input.values.network_policy;
-    (policy.enabled && !policy.clients.is_empty()).then(|| input.multiline_fact(FIELD, policy.clients.clone()))
+    (cluster.has_network_policies() && !policy.clients.is_empty())
+        .then(|| input.multiline_fact(FIELD, policy.clients.clone()))
 }
 
 /// Returns `namesrv.guests`.
@@ -25,7 +26,7 @@ pub(super) fn guests(input: &ResolveInput<'_>) -> Vec<String> {
 }
 
 /// Reports entries that Kubernetes would reject, or that would not select what they appear to.
-pub(super) fn check_clients(input: &ResolveInput<'_>, diagnostics: &mut Diagnostics) {
+pub(super) fn check_clients(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let policy = &input.values.network_policy;
     let list = input.multiline_fact(FIELD, ());
     if policy.clients.len() > MAX_CLIENTS {
@@ -33,7 +34,7 @@ pub(super) fn check_clients(input: &ResolveInput<'_>, diagnostics: &mut Diagnost
         let help = "select several namespaces in one entry with `namespaceLabels`";
         return diagnostics.push(list.error(code::INVALID_VALUE, message).help(help));
     }
-    if !policy.enabled {
+    if !cluster.has_network_policies() {
         if !policy.clients.is_empty() {
             let message = "`networkPolicy.clients` is ignored: every source can connect";
             diagnostics.push(list.warning(code::IGNORED_KEY, message).help("set `networkPolicy.enabled: true`"));

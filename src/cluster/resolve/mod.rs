@@ -168,10 +168,10 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         groups: brokers::groups(&input, &release, &external, *version),
         brokers: brokers::brokers(&input, &image, &external),
         proxies: components::proxies(&input, &image, &release, &external),
-        acl: Some(&input.values.acl).filter(|acl| acl.enabled).map(|acl| input.field_fact("acl.enabled", acl.clone())),
+        acl: accounts::acl(&input, &release.name, *version, &mut diagnostics),
         tls: tls::tls(&input, &release, &mut diagnostics),
         has_fixed_ids: input.values.pod_security.fixed_ids,
-        has_network_policies: input.values.network_policy.enabled,
+        network_policies: input.values.network_policy.enabled,
         logs: components::logs(&input),
         console: components::console(&input, &version),
         metrics: components::metrics(&input, &version),
@@ -195,7 +195,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster, &mut diagnostics);
-    clients::check_clients(&input, &mut diagnostics);
+    clients::check_clients(&input, &cluster, &mut diagnostics);
     topics::check_topics_and_groups(&input, &cluster, &mut diagnostics);
     reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
     unused::check_unused_keys(&input, &cluster, &mut diagnostics);
@@ -231,9 +231,10 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         proxy_ingress: has_ingress.then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
         coordinator_resources: coordinator.into(),
         init_resources: init.into(),
-        clients: clients::allowed_clients(input),
+        clients: clients::allowed_clients(input, cluster),
         guests: clients::guests(input),
-        acl_sync: accounts::acl_sync(input),
+        acl_sync: accounts::acl_sync(input, cluster),
+        secrets_job: accounts::secrets_job(input, cluster),
         gateway: None,
         jvm_option_locations: cluster.brokers.process.workload.resolved.jvm_option_locations.clone(),
         autoscaling: platform::autoscaling(input),

@@ -149,7 +149,7 @@ impl UnusedKeyChecker<'_> {
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");
         }
-        if self.cluster.acl_sync().is_none() {
+        if self.cluster.acl_pod().is_none() {
             self.report(&["aclSync"], "the Deployment is rendered only with ACL, and not with `acl.sync: create`");
         }
         if !toolbox.enabled {

@@ -136,10 +136,14 @@ fn yaml_file(name: &str, content: &str) -> ManifestFile {
 
 fn index_file(manifests: &Manifests, manifest_files: &[ManifestFile], warnings: Vec<String>) -> ManifestFile {
     let cluster = manifests.cluster();
+    let user = cluster.acl.as_ref().and_then(|acl| acl.users.first()).map_or(Value::Null, |user| {
+        yaml::mapping([("name", user.name.as_str().into()), ("secret", user.secret.as_str().into())])
+    });
     let index = yaml::mapping([
         ("cluster", cluster.release.name.as_str().into()),
         ("namespace", cluster.release.namespace.as_str().into()),
         ("nameServers", cluster.name_servers.address_list.to_string().into()),
+        ("user", user),
         ("warnings", yaml::list(warnings.into_iter().map(Value::from))),
         (INDEX_MANIFESTS_KEY, yaml::list(manifest_files.iter().map(|file| file.name.as_str().into()))),
     ]);

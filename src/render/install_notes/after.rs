@@ -4,6 +4,7 @@ use super::{Phase, Step, step};
 use crate::clients::code::topic_command;
 use crate::cluster::publication::Route;
 use crate::cluster::reach::Access;
+use crate::cluster::secrets::read_password_command;
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::i18n::Localized;
 use crate::render::{deadline, shell_quote, status_command};
@@ -11,12 +12,22 @@ use crate::values::{Exposure, ServiceType};
 
 pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send and consume a test message", "发送并消费一条消息");
 
-/// Returns the steps that are the same for every installation tool: creating topics and opening the Dashboard.
+/// Returns the steps that are the same for every installation tool: topics, a first client and the Dashboard.
 pub(super) fn first_use_steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
     let access = Access::from(cluster);
-    [wait_for_topics_step(cluster).or_else(|| create_topic_step(&access)), open_console_step(cluster, &access)]
-        .into_iter()
-        .flatten()
+    let topics = wait_for_topics_step(cluster).or_else(|| create_topic_step(&access));
+    [topics, password_step(cluster), open_console_step(cluster, &access)].into_iter().flatten()
+}
+
+/// Returns the step that prints the password of the first ACL user.
+fn password_step(cluster: &Cluster) -> Option<Step> {
+    let user = cluster.acl.as_ref()?.users.first()?;
+    let description = Localized(
+        "Print the password of the ACL user {}. Clients use the name as their access key, and the password as their \
+         secret key. `rmq client` writes a program that sends a first message",
+        "查看 ACL 用户 {} 的密码。客户端以用户名为 access key，以密码为 secret key。`rmq client` 可生成发送第一条消息的程序",
+    );
+    Some(step(Phase::Try, description, &[&user.name], read_password_command(&cluster.release.namespace, &user.secret)))
 }
 
 /// Returns the commands that wait for the brokers.

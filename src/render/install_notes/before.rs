@@ -1,5 +1,6 @@
 //! The prerequisites for installing a cluster.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::{EVERY_NODE, NodeCommands, Phase, Step, step};
@@ -186,10 +187,12 @@ fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
         "创建各 ACL 用户的 Secret（若尚不存在）；缺少它们时 Pod 无法就绪",
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
-    let admin_command = command(&acl.admin_secret, true);
-    let user_commands = acl.users.iter().map(|user| command(&user.secret, false));
-    let lines: Vec<String> = std::iter::once(admin_command).chain(user_commands).collect();
-    Some(prerequisite_step(description, &[], lines.join("\n")))
+    let mut generated = BTreeSet::new();
+    generated.extend(cluster.secrets_job().iter().flat_map(|job| &job.secrets).map(|secret| &secret.name));
+    let secrets = std::iter::once((&acl.admin_secret, true)).chain(acl.users.iter().map(|user| (&user.secret, false)));
+    let named = secrets.filter(|(name, _)| !generated.contains(name));
+    let lines: Vec<String> = named.map(|(name, is_admin)| command(name, is_admin)).collect();
+    (!lines.is_empty()).then(|| prerequisite_step(description, &[], lines.join("\n")))
 }
 
 /// Returns the step that checks the cert-manager issuer, or else creates the TLS Secret. Returns `None` without TLS.

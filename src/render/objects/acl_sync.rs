@@ -14,7 +14,7 @@ use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{mapping, sequence, subtree};
-use crate::values::{AclSync, LocatedResources};
+use crate::values::{AclPod, LocatedResources};
 use crate::yaml;
 
 pub(in crate::render) const TEMPLATE: &str = "acl-sync-deployment.yaml.j2";
@@ -27,9 +27,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         return Ok(());
     };
     let files = vec![ConfigMapFile { name: SYNC_FILE.to_owned(), text: declared.to_sync_file() }];
-    let process = process(cluster, sync);
-    let mut labels = selector(cluster, Component::Shared);
-    labels.insert("app.kubernetes.io/component".to_owned(), SYNC_COMPONENT.to_owned());
+    let process = process(cluster, &sync.pod);
+    let labels = labels(cluster, SYNC_COMPONENT);
     let settings = PodSettings {
         grace_period: 1,
         annotations: network::checksum_annotation(&files),
@@ -48,20 +47,26 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let name = naming::acl_sync(&cluster.release.name);
     let first_wave = Metadata::new(cluster, Component::Shared, name.clone());
     let last_wave = Metadata::in_last_sync_wave(cluster, Component::Shared, name);
-    renderer.emit(network::config_map(metadata(first_wave, sync, &labels), files)?)?;
-    renderer.emit(object(TEMPLATE, metadata(last_wave, sync, &labels), context))
+    renderer.emit(network::config_map(metadata(first_wave, &sync.pod, &labels), files)?)?;
+    renderer.emit(object(TEMPLATE, metadata(last_wave, &sync.pod, &labels), context))
 }
 
-fn process(cluster: &Cluster, sync: &AclSync) -> Process {
-    let LocatedResources { requests, limits } = sync.resources.clone();
+pub(super) fn labels(cluster: &Cluster, component: &str) -> StringMap {
+    let mut labels = selector(cluster, Component::Shared);
+    labels.insert("app.kubernetes.io/component".to_owned(), component.to_owned());
+    labels
+}
+
+pub(super) fn process(cluster: &Cluster, pod: &AclPod) -> Process {
+    let LocatedResources { requests, limits } = pod.resources.clone();
     let memory = Memory { resources: Resources { requests, limits }, jvm: None };
     let (image, origin) = cluster.image.mirrored_and_original();
-    Process { role: ROLE, image, origin, memory, workload: sync.workload.clone() }
+    Process { role: ROLE, image, origin, memory, workload: pod.workload.clone() }
 }
 
-fn metadata(mut meta: Metadata, sync: &AclSync, selector: &StringMap) -> Metadata {
-    meta.annotations.extend(sync.workload.annotations.clone());
-    let mut labels = sync.workload.labels.clone();
+pub(super) fn metadata(mut meta: Metadata, pod: &AclPod, selector: &StringMap) -> Metadata {
+    meta.annotations.extend(pod.workload.annotations.clone());
+    let mut labels = pod.workload.labels.clone();
     labels.extend(std::mem::take(&mut meta.labels));
     Metadata { labels, ..meta }.with_labels(selector)
 }

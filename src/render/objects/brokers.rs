@@ -101,11 +101,8 @@ fn render_group(
 fn config_map_name(cluster: &Cluster, stateful_set: &str) -> String {
     let suffix = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
     // In these modes, Pods of earlier `rmq` releases run scripts from the ConfigMap with the old name.
-    if cluster.has_master_and_replicas() {
-        naming::config_map_v2(stateful_set, suffix)
-    } else {
-        naming::config(stateful_set, suffix)
-    }
+    let name = if cluster.has_master_and_replicas() { naming::config_map_v2 } else { naming::config };
+    name(stateful_set, suffix) + credentials::config_map_suffix(cluster)
 }
 
 fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> ConfigMapFile {

@@ -8,7 +8,7 @@ use std::fmt::Write;
 use super::java::CONFIG_DIR;
 use super::network::ConfigMapFile;
 use super::pod::{self, Env};
-use crate::cluster::naming::MERGED_CONFIG_DIR;
+use crate::cluster::naming::{CONFIG_MAP_ACL_SUFFIX, MERGED_CONFIG_DIR};
 use crate::cluster::{Cluster, Role, scripts};
 use crate::render::subtree::{mapping, sequence};
 use crate::values::{AccessRule, Acl, Permission, User};
@@ -36,6 +36,11 @@ fn merges_config_with_secret(cluster: &Cluster, role: Role) -> bool {
         Role::Proxy => cluster.acl.is_some(),
         _ => false,
     }
+}
+
+/// Returns the end of the name of the brokers' and proxies' ConfigMaps.
+pub(super) fn config_map_suffix(cluster: &Cluster) -> &'static str {
+    if cluster.acl.is_some() { CONFIG_MAP_ACL_SUFFIX } else { "" }
 }
 
 /// Returns the directory from which a role reads its config files.

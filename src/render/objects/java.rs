@@ -42,6 +42,7 @@ pub(super) fn arguments(
     arguments.extend(tls::server_jvm_options(cluster));
     arguments.push(logback::system_property(cluster, process.role));
     arguments.extend(extra_options);
+    arguments.extend(super::members::lockout_option(cluster, process.role));
     arguments.extend(options.iter().cloned());
     arguments.extend(agent::jvm_option(cluster, process.role));
     arguments.extend(["-cp".to_owned(), class_path(cluster), main_class.to_owned()]);

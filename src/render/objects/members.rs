@@ -5,7 +5,8 @@ use minijinja::context;
 use super::metadata::{Metadata, release_selector, string_map_subtree};
 use super::{ObjectRenderer, network, pod};
 use crate::cluster::access_control::{
-    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, GUESTS_OPTION, MEMBERS_OPTION, NAME_SERVERS_OPTION,
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKER_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
+    NAME_SERVERS_OPTION,
 };
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -48,6 +49,20 @@ pub(super) fn name_server_options(cluster: &Cluster) -> Vec<String> {
     options
 }
 
+/// Returns the JVM option that keeps a server from starting while the cluster is still open.
+///
+/// The only name server or controller starts anyway. It rejects no client, and without it the old brokers would fail.
+pub(super) fn lockout_option(cluster: &Cluster, role: Role) -> Option<String> {
+    let has_peers = match role {
+        Role::NameServer => *cluster.name_servers.replicas > 1,
+        Role::Controller => cluster.controllers.as_ref().is_some_and(|controllers| *controllers.replicas > 1),
+        _ => true,
+    };
+    let first = cluster.groups.first()?.members.first()?;
+    (has_peers && cluster.has_agent() && cluster.is_enforcing(role))
+        .then(|| format!("{FIRST_BROKER_OPTION}={}:{}", first.fqdn, first.port))
+}
+
 fn service_option(cluster: &Cluster, option: &str, service: &str) -> Option<String> {
     let name = naming::service_fqdn(service, &cluster.release.namespace, &cluster.cluster_domain);
     cluster.closes_internal_ports().then(|| format!("{option}={name}"))
@@ -55,16 +70,15 @@ fn service_option(cluster: &Cluster, option: &str, service: &str) -> Option<Stri
 
 /// Returns the volume with the administrator's Secret. It is optional, so that a deleted Secret stops no server.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let acl = cluster.acl.as_ref().filter(|_| checks_signatures(cluster, role))?;
+    let acl = cluster.acl.as_ref()?;
     let secret = mapping([("secretName", acl.admin_secret.as_str().into()), ("optional", true.into())]);
     Some(mapping([("name", cluster.unused_volume_name(role, ADMINISTRATOR_VOLUME).into()), ("secret", secret)]))
 }
 
-pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    checks_signatures(cluster, role)
-        .then(|| pod::read_only_mount(&cluster.unused_volume_name(role, ADMINISTRATOR_VOLUME), ADMINISTRATOR_DIR))
+pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
+    pod::read_only_mount(&cluster.unused_volume_name(role, ADMINISTRATOR_VOLUME), ADMINISTRATOR_DIR)
 }
 
-fn checks_signatures(cluster: &Cluster, role: Role) -> bool {
+pub(super) fn checks_signatures(cluster: &Cluster, role: Role) -> bool {
     cluster.closes_internal_ports() && matches!(role, Role::NameServer | Role::Controller)
 }

@@ -29,6 +29,7 @@ mod proxies;
 mod rebuild;
 mod resources;
 mod routes;
+mod secrets_job;
 mod smoke_test;
 mod spring_boot;
 mod store;
@@ -47,7 +48,6 @@ use crate::diagnostic::Diagnostics;
 use crate::k8s::size;
 use crate::yaml;
 pub(in crate::render) use acl_provider::TEMPLATE as ACL_PROVIDER_TEMPLATE;
-pub(in crate::render) use acl_sync::TEMPLATE as ACL_SYNC_TEMPLATE;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
 #[cfg(feature = "cli")]
 pub(crate) use build_context::BuildContext;
@@ -58,6 +58,9 @@ pub(crate) use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
 pub(crate) use spring_boot::generated_heap_mib;
 pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;
+
+/// The workloads that the `aclSync` section configures.
+pub(in crate::render) const ACL_POD_TEMPLATES: [&str; 2] = [acl_sync::TEMPLATE, secrets_job::TEMPLATE];
 
 /// An object that is about to be rendered.
 pub(in crate::render) struct Object {
@@ -78,6 +81,7 @@ pub(super) fn render_all(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Re
     // `kubectl apply` keeps this order, so the agent exists before any Pod that mounts it.
     agent::render(cluster, renderer)?;
     acl_provider::render(cluster, renderer)?;
+    secrets_job::render(cluster, renderer)?;
     brokers::render(cluster, renderer)?;
     proxies::render(cluster, renderer)?;
     console::render(cluster, renderer)?;

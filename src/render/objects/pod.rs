@@ -9,6 +9,7 @@ use super::network::Port;
 use super::probe::{ProbeHandlers, ProbeTimings, exec_action, placeholder, probe};
 use super::resources::{init_resources, resources};
 use super::{acl_provider, agent, credentials, joined, members, metrics, placement, tls, toolbox, wait_for_dns};
+use crate::cluster::access_control::ENFORCING_LABEL;
 use crate::cluster::naming::NO_AGENT_ANNOTATION;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
 use crate::k8s::view::escape_dollars;
@@ -36,6 +37,8 @@ pub(super) struct PodSettings<'a> {
     /// The selector labels, if they are not those of `component`.
     pub(super) selector: Option<StringMap>,
     pub(super) is_job: bool,
+    /// Whether this is the Secrets Job, which has API access and cannot wait for credentials.
+    pub(super) creates_secrets: bool,
 }
 
 impl<'a> PodSettings<'a> {
@@ -51,6 +54,7 @@ impl<'a> PodSettings<'a> {
             uid: UID,
             selector: None,
             is_job: false,
+            creates_secrets: false,
         }
     }
 }
@@ -60,6 +64,9 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let workload = &settings.process.workload;
     let mut labels = workload.labels.clone();
     labels.extend(settings.selector.unwrap_or_else(|| pod_labels(cluster, settings.component)));
+    if cluster.is_enforcing(settings.process.role) {
+        labels.insert(ENFORCING_LABEL.0.to_owned(), ENFORCING_LABEL.1.to_owned());
+    }
     let mut annotations = StringMap::new();
     if settings.is_job {
         annotations.extend(NATIVE_SIDECAR_ANNOTATIONS.map(|name| (name.to_owned(), "true".to_owned())));
@@ -73,7 +80,11 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     {
         annotations.insert(NO_AGENT_ANNOTATION.to_owned(), "true".to_owned());
     }
-    let credentials = credentials::for_role(cluster, settings.process.role);
+    let credentials = if settings.creates_secrets {
+        credentials::Credentials::default()
+    } else {
+        credentials::for_role(cluster, settings.process.role)
+    };
     let image_check = super::agent_image::init_container(cluster, settings.process.role);
     let init_containers = image_check.into_iter().chain(credentials.init_container);
     let init_containers = init_containers.chain(wait_for_dns::init_container(cluster, settings.component));
@@ -89,7 +100,8 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let volumes = volumes.chain(acl_provider::volume(cluster, settings.process.role)).chain(tls::ca_volume(cluster));
     let volumes = volumes.chain(toolbox::smoke_test_volume(cluster, settings.process.role));
-    let volumes = volumes.chain(members::volume(cluster, settings.process.role));
+    let reads_admin_secret = settings.creates_secrets || members::checks_signatures(cluster, settings.process.role);
+    let volumes = volumes.chain(members::volume(cluster, settings.process.role).filter(|_| reads_admin_secret));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
@@ -99,6 +111,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
         labels => string_map_subtree(labels),
         annotations => string_map_subtree(annotations),
         service_account => if account.is_empty() { &cluster.release.name } else { account },
+        has_api_access => subtree(settings.creates_secrets),
         image_pull_secrets => subtree(sequence(pull_secrets)),
         priority_class_name => subtree(workload.priority_class_name.as_str()),
         grace_period => settings.grace_period,
@@ -166,6 +179,8 @@ pub(super) struct ContainerSettings {
     pub(super) probes: Option<(ProbeHandlers, &'static ProbeTimings)>,
     /// The command of the preStop hook.
     pub(super) pre_stop: Vec<String>,
+    /// The same as [`PodSettings::creates_secrets`].
+    pub(super) creates_secrets: bool,
 }
 
 /// Returns the context of `_container.yaml.j2`.
@@ -180,12 +195,14 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
         ),
         None => (placeholder(), yaml::Value::Null, yaml::Value::Null),
     };
-    let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
+    let credentials = credentials::mount(cluster, process.role).filter(|_| !settings.creates_secrets);
+    let mounts = [credentials, tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
     let mounts = mounts.chain(agent::main_container_mount(cluster, process.role));
     let mounts = mounts.chain(acl_provider::mount(cluster, process.role)).chain(tls::ca_mount(cluster));
-    let mounts =
-        mounts.chain(toolbox::smoke_test_mount(cluster, process.role)).chain(members::mount(cluster, process.role));
+    let mounts = mounts.chain(toolbox::smoke_test_mount(cluster, process.role));
+    let reads_admin_secret = settings.creates_secrets || members::checks_signatures(cluster, process.role);
+    let mounts = mounts.chain(reads_admin_secret.then(|| members::mount(cluster, process.role)));
     let pre_stop = match settings.pre_stop.as_slice() {
         [] => yaml::Value::Null,
         command => mapping([("preStop", mapping([("exec", exec_action(command))]))]),

@@ -4,6 +4,7 @@ use minijinja::context;
 
 use super::metadata::{Metadata, pod_selector, release_selector, selector, string_map_subtree, string_map_yaml};
 use super::{Object, ObjectRenderer, object};
+use crate::cluster::access_control::ENFORCING_LABEL;
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -34,7 +35,7 @@ type AllowedPorts = Vec<(u32, IngressPeer)>;
 type Policy = (Component, String, AllowedPorts);
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    if !cluster.has_network_policies {
+    if !cluster.has_network_policies() {
         return Ok(());
     }
     // NetworkPolicies do not apply to Pods on the host network.
@@ -44,7 +45,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
     let policies =
         name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
-    for policy in policies {
+    for policy in policies.filter(|policy| policy.0.role().is_some_and(|role| cluster.has_network_policy(role))) {
         renderer.emit(policy_object(cluster, selector(cluster, policy.0), policy))?;
     }
     for group in groups {
@@ -63,7 +64,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     Ok(())
 }
 
-fn policy_object(cluster: &Cluster, selector: StringMap, (component, name, ports): Policy) -> Object {
+fn policy_object(cluster: &Cluster, mut selector: StringMap, (component, name, ports): Policy) -> Object {
+    // An open cluster's Pods keep running if its upgrade stops. A policy must not expose them.
+    if cluster.network_policies.is_none() && component.role().is_some_and(|role| cluster.is_enforcing(role)) {
+        selector.insert(ENFORCING_LABEL.0.to_owned(), ENFORCING_LABEL.1.to_owned());
+    }
     let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
     let extra_context = context! { selector => string_map_subtree(selector), ingress => subtree(sequence(ingress)) };
     object("network-policy.yaml.j2", Metadata::new(cluster, component, name), extra_context)

@@ -45,7 +45,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, renderer)?];
     let checksum = network::checksum_annotation(&files);
     files.extend(cluster.has_agent().then(|| agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh")));
-    renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, naming::config_map_v2(&name, "")), files)?)?;
+    renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, config_map_name(cluster)), files)?)?;
     renderer.emit(service(cluster, proxies))?;
     routes::render(cluster, &backend(cluster), &cluster.proxy_publications(), renderer)?;
     renderer.emit(deployment(cluster, proxies, checksum))?;
@@ -193,6 +193,10 @@ fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
     network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra_context)
 }
 
+fn config_map_name(cluster: &Cluster) -> String {
+    naming::config_map_v2(&naming::proxies(&cluster.release.name), "") + credentials::config_map_suffix(cluster)
+}
+
 /// Returns the proxies' Deployment. `checksum` is the Pod annotation that restarts them on a config change.
 fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Object {
     let name = naming::proxies(&cluster.release.name);
@@ -203,7 +207,7 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
         ..PodSettings::new(&proxies.process)
     };
     let extra_context = context! {
-        config => naming::config_map_v2(&name, ""),
+        config => config_map_name(cluster),
         replicas => *proxies.replicas,
         is_autoscaled => cluster.resolved().autoscaling.max_replicas.is_some(),
     };

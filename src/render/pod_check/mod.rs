@@ -104,8 +104,8 @@ fn describe(object: &Rendered, mistake: &Mistake<'_>) -> Diagnostic {
 }
 
 fn workload_of<'a>(cluster: &'a Cluster, object: &Rendered) -> Option<&'a Workload> {
-    if object.template == objects::ACL_SYNC_TEMPLATE {
-        return Some(&cluster.acl_sync()?.workload);
+    if objects::ACL_POD_TEMPLATES.contains(&object.template) {
+        return Some(&cluster.acl_pod()?.workload);
     }
     Some(&cluster.processes().find(|process| Some(process.role) == object.component.role())?.workload)
 }

@@ -124,7 +124,7 @@ fn complete_values(text: &str, context: &CursorContext, key: &str) -> Vec<Comple
 fn allowed_values(field: &Field, context: &CursorContext) -> Vec<String> {
     match &field.kind {
         Kind::Choice { words: choices, .. } => choices.iter().map(|choice| (*choice).to_owned()).collect(),
-        Kind::Switch(_) => vec!["true".to_owned(), "false".to_owned()],
+        Kind::Switch(_) | Kind::OptionalSwitch => vec!["true".to_owned(), "false".to_owned()],
         _ if field.name == "version" && context.path.is_empty() => {
             Table::all().map(|table| table.version().to_string()).collect()
         }

@@ -85,7 +85,7 @@ fn describe_field(field: &'static Field) -> FieldInfo {
 fn kind_name(kind: &Kind) -> &'static str {
     match kind {
         Kind::Section(_) => "section",
-        Kind::Switch(_) => "switch",
+        Kind::Switch(_) | Kind::OptionalSwitch => "switch",
         Kind::Number { .. } => "number",
         Kind::Text { .. } => "text",
         Kind::Amount { .. } => "amount",

@@ -2,7 +2,22 @@
 
 use super::common::{AGENT_RESOURCES, COMMON};
 use crate::values::Permission;
-use crate::values::schema::{Field, Fields, Kind, format};
+use crate::values::schema::{Field, Fields, Kind, defaults, format};
+use crate::yaml::{Entry, Mapping, Node, Value};
+
+/// Returns the users of values that have neither `acl.users` nor `acl.adminSecret`.
+pub(crate) fn default_users() -> Value {
+    let row = |fields: Vec<(&str, Value)>| {
+        let mut mapping = Mapping::new();
+        for (key, value) in fields {
+            mapping.insert(Entry { key: key.to_owned(), key_location: None, value: Node::generated(value) });
+        }
+        Node::generated(mapping)
+    };
+    let rules = ["topic", "group"].map(|resource| row(vec![(resource, "*".into())]));
+    let app = row(vec![("name", "app".into()), ("rules", rules.to_vec().into())]);
+    vec![defaults::section_with_defaults(&[User::FIELDS], Some(&app))].into()
+}
 
 /// How far brokers follow `acl.users`. Each mode includes the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,14 +59,14 @@ pub(crate) const ACL_SYNC_WORKLOAD: Fields = &[AGENT_RESOURCES, COMMON];
 section! {
     /// The ACL settings.
     Acl;
-    "enabled" enabled: bool = Kind::Switch(false),
+    "enabled" enabled: bool = Kind::Switch(true),
         "Whether clients must authenticate (ACL 2.0). If disabled, anyone who can reach a broker has full access. \
-         Requires RocketMQ 5.3.0 or later.",
-        "客户端是否必须认证（ACL 2.0）。未启用时，能连上 Broker 的人拥有全部权限。需要 RocketMQ 5.3.0 及以上版本。";
+         Before RocketMQ 5.3.0, you must set it to false.",
+        "客户端是否必须认证（ACL 2.0）。关闭后，能连上 Broker 的人拥有全部权限。RocketMQ 5.3.0 之前的版本必须设为 false。";
     "adminSecret" admin_secret: String = Kind::optional_text(&format::SECRET_NAME),
         "The Secret with the ACL administrator's `username` and `password`. The cluster's components also \
-         authenticate to each other as this user.",
-        "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此 ACL 用户。";
+         authenticate to each other as this user. If empty, a Job creates `RELEASE-admin`.",
+        "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此 ACL 用户。留空则由 Job 创建 `RELEASE-admin`。";
     "enforce" enforce: bool = Kind::Switch(true),
         "Whether servers check requests. Set it to false only while you enable ACL on a running cluster: see \
          docs/security.md.",
@@ -66,8 +81,9 @@ section! {
          `update` 不删除任何用户；`create` 只在 Broker 启动时创建缺少的用户。",
     );
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
-        "ACL users for clients. `sync` says which changes to them take effect.",
-        "客户端使用的 ACL 用户。哪些变更会生效由 `sync` 决定。";
+        "ACL users for clients. `sync` says which changes to them take effect. If neither this nor `adminSecret` is \
+         set, the user `app` may use all topics and consumer groups.",
+        "客户端使用的 ACL 用户。哪些变更会生效由 `sync` 决定。此项和 `adminSecret` 都未设置时，会有一个可使用所有主题和消费组的用户 `app`。";
 }
 
 section! {
@@ -76,9 +92,10 @@ section! {
     "name" name: String = Kind::required_text(&format::USER_NAME),
         "The ACL user name, which clients use as their access key.",
         "ACL 用户名，即客户端的 access key。";
-    "secret" secret: String = Kind::required_text(&format::SECRET_NAME),
-        "The Secret with the ACL user's `password`, which clients use as their secret key.",
-        "保存该 ACL 用户 `password` 的 Secret；该密码即客户端的 secret key。";
+    "secret" secret: String = Kind::optional_text(&format::SECRET_NAME),
+        "The Secret with the ACL user's `password`, which clients use as their secret key. If empty, a Job creates \
+         `RELEASE-user-NAME`.",
+        "保存该 ACL 用户 `password` 的 Secret；该密码即客户端的 secret key。留空则由 Job 创建 `RELEASE-user-NAME`。";
     "rules" rules: Vec<AccessRule> = Kind::Rows(&[AccessRule::FIELDS]),
         "The ACL user's permissions. A consumer needs one rule for its topic and one for its consumer group.",
         "该 ACL 用户的全部权限。消费者需要一条针对主题的规则和一条针对消费组的规则。";

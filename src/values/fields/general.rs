@@ -98,8 +98,9 @@ section! {
     + Field::new(
         "aclSync",
         Kind::Section(ACL_SYNC_FIELDS),
-        "The Deployment that applies `acl.users` to running brokers, unless `acl.sync` is `create`.",
-        "在 `acl.sync` 不是 `create` 时，把 `acl.users` 应用到运行中 Broker 的 Deployment。",
+        "The Deployment that applies `acl.users` to running brokers, unless `acl.sync` is `create`. These \
+         settings also apply to the Job that generates Secrets.",
+        "在 `acl.sync` 不是 `create` 时，把 `acl.users` 应用到运行中 Broker 的 Deployment。这些设置也用于生成 Secret 的 Job。",
     );
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
         "TLS for client connections and between components. See docs/tls.md.",

@@ -72,10 +72,11 @@ section! {
 section! {
     /// The `NetworkPolicy` settings.
     NetworkPolicy;
-    "enabled" enabled: bool = Kind::Switch(false),
-        "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. Requires a \
-         network plugin that enforces them. With `hostNetwork`, broker and controller ports remain open.",
-        "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
+    "enabled" enabled: Option<bool> = Kind::OptionalSwitch,
+        "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. If unset, only \
+         the servers that enforce ACL get them. Requires a network plugin that enforces them. With `hostNetwork`, \
+         broker and controller ports remain open.",
+        "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。未设置时，只为强制执行 ACL 的服务端创建。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
     "clients" clients: Vec<AllowedClient> = Kind::Rows(&[AllowedClient::FIELDS]),
         "The clients that may connect to name servers, brokers and proxies. The cluster's own Pods always may. If \
          empty, every source may connect. See docs/security.md.",

@@ -30,8 +30,29 @@ pub(crate) struct AclSync {
     pub(crate) mode: SyncMode,
     /// The names of the users with `monitor: true`.
     pub(crate) monitors: BTreeSet<String>,
+    pub(crate) pod: AclPod,
+}
+
+/// The `aclSync` section, which also applies to the Secrets Job.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct AclPod {
     pub(crate) workload: Workload,
     pub(crate) resources: LocatedResources,
+}
+
+/// The Job that creates the Secrets which the values do not name.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SecretsJob {
+    /// The administrator's Secret comes last, because the brokers start as soon as it exists.
+    pub(crate) secrets: Vec<GeneratedSecret>,
+    pub(crate) pod: AclPod,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct GeneratedSecret {
+    pub(crate) name: String,
+    pub(crate) user: String,
+    pub(crate) is_administrators: bool,
 }
 
 /// `cluster::resolve` stores this in the brokers' `Workload`, except for `gateway` and `jvm_option_locations`.
@@ -62,6 +83,7 @@ pub struct Resolved {
     /// `namesrv.guests`.
     pub(crate) guests: Vec<String>,
     pub(crate) acl_sync: Option<AclSync>,
+    pub(crate) secrets_job: Option<SecretsJob>,
     /// The Gateway of the proxies or of RocketMQ Dashboard, in their own `Workload`.
     pub(crate) gateway: Option<Fact<Gateway>>,
     /// The source location of each entry of `jvm.options`, in each component's own `Workload`.

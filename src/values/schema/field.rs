@@ -39,6 +39,8 @@ pub enum Kind {
     Section(Fields),
     /// A boolean, with its default.
     Switch(bool),
+    /// A boolean that may stay unset.
+    OptionalSwitch,
     /// An integer in an inclusive range. Without a default, it may stay unset.
     Number {
         /// The value to use if the field is unset.
@@ -178,7 +180,7 @@ impl Kind {
             | Self::Tree
             | Self::Object(_) => "a mapping",
             Self::Any => "a value",
-            Self::Switch(_) => "a boolean",
+            Self::Switch(_) | Self::OptionalSwitch => "a boolean",
             Self::Number { .. } => "an integer",
             Self::Text { .. } | Self::Choice { .. } => "a string",
             Self::Amount { .. } => "a quantity",

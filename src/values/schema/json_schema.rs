@@ -49,7 +49,7 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
         Kind::Section(fields) => section_schema(fields, string_array(&["object", "null"]), language),
         // Editors must accept whatever `rmq` accepts, including quoted booleans and numbers. `pattern` applies only to
         // strings, and the bounds only to numbers.
-        Kind::Switch(_) => {
+        Kind::Switch(_) | Kind::OptionalSwitch => {
             vec![("type", string_array(&["boolean", "string", "null"])), ("pattern", quoted::BOOLEAN_PATTERN.into())]
         }
         Kind::Number { min, max, .. } => vec![
@@ -101,7 +101,7 @@ fn map_schema(key_format: &Format, value_schema: JsonMembers) -> JsonMembers {
 /// Returns the default of a field, if it has one. A section has no default, because each of its fields has its own.
 pub fn default(kind: &Kind) -> Option<Value> {
     match kind {
-        Kind::Section(_) | Kind::Any => None,
+        Kind::Section(_) | Kind::Any | Kind::OptionalSwitch => None,
         Kind::Switch(default) => Some((*default).into()),
         Kind::Number { default, .. } => default.map(Value::from),
         Kind::Text { default, .. } => default.map(Value::from),

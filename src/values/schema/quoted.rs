@@ -39,7 +39,7 @@ pub(crate) fn unquote(fields: Fields, section: &mut Node) {
 pub(super) fn coerce(kind: &Kind, value: &Value) -> Option<Value> {
     let Value::String(text) = value else { return None };
     match kind {
-        Kind::Switch(_) => parse_bool(text).map(Value::Bool),
+        Kind::Switch(_) | Kind::OptionalSwitch => parse_bool(text).map(Value::Bool),
         Kind::Number { .. } => parse_int(text).map(Value::Int),
         _ => None,
     }

@@ -90,7 +90,7 @@
       (dict "name" "credentials" "mountPath" "/run/rocketmq"))))
   "mounts" (list (dict "name" "credentials" "mountPath" (printf "%s/conf/tools.yml" $home) "subPath" "tools.yml" "readOnly" true))
   "volumes" (list
-    (dict "name" "secrets" "projected" (dict "sources" (list (dict "secret" (dict "name" $values.acl.adminSecret "items" $items)))))
+    (dict "name" "secrets" "projected" (dict "sources" (list (dict "secret" (dict "name" ($values.acl.adminSecret | default (printf "%s-admin" $name)) "items" $items)))))
     (dict "name" "credentials" "emptyDir" (dict "medium" "Memory" "sizeLimit" "1Mi"))) -}}
 {{- end -}}
 apiVersion: batch/v1

@@ -117,7 +117,7 @@ impl Validator<'_> {
         match &field.kind {
             Kind::Section(fields) => self.check_section(fields, target.node, target.path),
             // These kinds have no constraint other than their type.
-            Kind::Switch(_) | Kind::Tree | Kind::Any => {}
+            Kind::Switch(_) | Kind::OptionalSwitch | Kind::Tree | Kind::Any => {}
             Kind::Number { min, max, .. } => self.check_number_range(target, *min, *max),
             Kind::Text { default, format } => self.check_string(target, format, *default),
             Kind::Amount { format, .. } => self.check_quantity(target, format),
@@ -151,7 +151,7 @@ impl Validator<'_> {
             return;
         };
         let is_valid_once_corrected = |corrected: &str| match kind {
-            Kind::Number { .. } | Kind::Switch(_) => coerce(kind, &corrected.into()).is_some(),
+            Kind::Number { .. } | Kind::Switch(_) | Kind::OptionalSwitch => coerce(kind, &corrected.into()).is_some(),
             // A collection was parsed as a string. Assume that the look-alike character broke its syntax.
             _ => true,
         };

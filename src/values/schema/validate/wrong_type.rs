@@ -14,7 +14,7 @@ impl Kind {
     pub(super) fn matches_type(&self, value: &Value) -> bool {
         match self {
             Self::Any => true,
-            Self::Switch(_) => matches!(value, Value::Bool(_)),
+            Self::Switch(_) | Self::OptionalSwitch => matches!(value, Value::Bool(_)),
             Self::Number { .. } => matches!(value, Value::Int(_) | Value::Uint(_)),
             Self::Text { .. } | Self::Choice { .. } => matches!(value, Value::String(_)),
             Self::Amount { .. } => {
@@ -93,7 +93,7 @@ fn originating_cli_option(sources: &Sources, location: Location) -> Option<&str>
 
 fn general_help(kind: &Kind) -> &'static str {
     match kind {
-        Kind::Switch(_) => "use `true` or `false`",
+        Kind::Switch(_) | Kind::OptionalSwitch => "use `true` or `false`",
         Kind::Number { .. } => "use an integer",
         Kind::Amount { .. } => "use a number with an optional suffix, such as `512Mi`",
         Kind::Texts(_) | Kind::Rows(_) | Kind::Objects(_) => "use a list: one item per line, each starting with `- `",

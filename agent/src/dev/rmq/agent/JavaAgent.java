@@ -26,10 +26,12 @@ public final class JavaAgent {
     private JavaAgent() {}
 
     /** Called by the JVM before the server's main method. */
-    public static void premain(String options) throws InterruptedException {
+    public static void premain(String options)
+            throws GeneralSecurityException, InterruptedException, IOException {
         JsonLines.install();
         List<String> words = Arrays.asList(String.valueOf(options).split(","));
         Pod pod = new Pod("rmq-agent: ");
+        LockoutGuard.check(pod);
         if (words.contains("controller")) {
             Client.daemon(() -> flushRaftLog(pod)).start();
             return;
@@ -43,6 +45,8 @@ public final class JavaAgent {
             if (words.contains("proxy")) {
                 ProxyHealth proxy = new ProxyHealth(client, pod, System.getenv());
                 proxy.awaitMaster();
+                // The first broker may have been down before.
+                LockoutGuard.check(pod);
                 Client.daemon(proxy::report).start();
             } else if (words.contains("broker")) {
                 System.setProperty(Relay.PROPERTY, String.valueOf(words.contains("forward")));

@@ -28,7 +28,7 @@ public final class Main {
         if (args.length == 0) {
             System.err.println(
                     "usage: rmq-agent.jar watch | topics | join | broker-groups | acl-sync |"
-                            + " inspect | rebuild | release [ARG...]");
+                            + " secrets | inspect | rebuild | release [ARG...]");
             System.exit(2);
         }
         List<String> arguments = Arrays.asList(args).subList(1, args.length);

@@ -23,9 +23,6 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The first version whose brokers sign their requests to each other.
-const MIN_ACL_VERSION: Version = Version::new(5, 3, 0);
-
 /// The first version whose replicas request topics in pages, starting with an empty `dataVersion`.
 const PAGED_TOPICS_VERSION: Version = Version::new(5, 4, 0);
 
@@ -80,13 +77,13 @@ fn explain_binary_headers(finding: Diagnostic) -> Diagnostic {
 
 /// Reports `acl` in the values if the RocketMQ version is too old for brokers to authenticate to each other.
 fn check_version(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    if cluster.version.value < MIN_ACL_VERSION
+    if cluster.version.value < Version::FIRST_WITH_ACL
         && let Some(acl) = cluster.acl.as_ref()
     {
         diagnostics.push(
             acl.error(
                 CODE,
-                msg!("`acl` requires RocketMQ {} or later, but the version is {}", MIN_ACL_VERSION, *cluster.version),
+                msg!("`acl` requires RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, *cluster.version),
             )
             .note(
                 "in earlier versions, a broker with ACL rejects the other brokers in its group, so topics are \
@@ -94,9 +91,9 @@ fn check_version(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             )
             .note("on 4.9.7, ACL 1.0 also lets every user read all passwords")
             .help(if *cluster.mode == Mode::Dledger {
-                "move to a cluster in `controller` mode (docs/guides/move.md), or restrict access with `networkPolicy.clients`"
+                "move to a cluster in `controller` mode (docs/guides/move.md), or set `acl.enabled: false` to run an open cluster"
             } else {
-                "set `version: 5.5.0`, or restrict access with `networkPolicy.clients` instead"
+                "set `version: 5.5.0`, or set `acl.enabled: false` to run an open cluster"
             }),
         );
     }

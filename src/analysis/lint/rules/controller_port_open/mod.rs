@@ -25,7 +25,8 @@ pub(super) const RULE: Rule = Rule {
 
 /// Warns that NetworkPolicies cannot restrict the controller port if the brokers use the host network.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    if !cluster.has_network_policies || !cluster.external.is_on_host_network() || cluster.controllers.is_none() {
+    if cluster.network_policies != Some(true) || !cluster.external.is_on_host_network() || cluster.controllers.is_none()
+    {
         return;
     }
     let message = msg!(

@@ -42,8 +42,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let resolved = cluster.resolved();
     let ours = [&resolved.coordinator_resources, &resolved.init_resources].into_iter();
-    for located in ours.chain(cluster.acl_sync().map(|sync| &sync.resources)).chain(&resolved.user_container_resources)
-    {
+    for located in ours.chain(cluster.acl_pod().map(|pod| &pod.resources)).chain(&resolved.user_container_resources) {
         check(&Resources { requests: located.requests.clone(), limits: located.limits.clone() }, false, diagnostics);
     }
 }

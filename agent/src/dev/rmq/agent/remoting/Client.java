@@ -62,7 +62,11 @@ public final class Client implements Transport {
     /** Returns a client with the Pod's ACL user, which uses TLS if the variable TLS is set. */
     public static Client forPod() throws IOException, GeneralSecurityException {
         List<String> account = account();
-        Signer signer = account.isEmpty() ? null : new Signer(account.get(0), account.get(1));
+        return signedBy(account.isEmpty() ? null : new Signer(account.get(0), account.get(1)));
+    }
+
+    /** Like {@link #forPod}, with another user. */
+    public static Client signedBy(Signer signer) throws GeneralSecurityException {
         return new Client(!System.getenv().getOrDefault("TLS", "").isEmpty(), signer);
     }
 

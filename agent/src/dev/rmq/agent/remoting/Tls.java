@@ -27,7 +27,7 @@ import javax.net.ssl.X509TrustManager;
  * <p>With a CA file, it verifies the certificate chain of every server outside this Pod. The Pod's
  * own server is exempt, so that an expired certificate does not keep the agent from fencing it.
  */
-final class Tls implements X509TrustManager {
+public final class Tls implements X509TrustManager {
     private static final String OWN_POD = "127.0.0.1";
 
     private final SSLSocketFactory ownPod;
@@ -37,7 +37,12 @@ final class Tls implements X509TrustManager {
     /** Trusts the certificates in a PEM file, or every server if {@code caFile} is empty. */
     Tls(String caFile) throws GeneralSecurityException {
         ownPod = factory(this);
-        otherHosts = caFile.isEmpty() ? ownPod : factory(trustManagers(caFile));
+        otherHosts = caFile.isEmpty() ? ownPod : trusting(caFile);
+    }
+
+    /** Returns sockets that trust only the certificates in a PEM file. */
+    public static SSLSocketFactory trusting(String caFile) throws GeneralSecurityException {
+        return factory(trustManagers(caFile));
     }
 
     /** Returns TLS with the CA file that the variable RMQ_TLS_CA names, if it is set. */

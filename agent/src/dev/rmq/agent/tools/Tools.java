@@ -53,6 +53,9 @@ public final class Tools {
                                     Paths.get("/etc/acl-sync/users"),
                                     Paths.get("/run/passwords"))
                             .run(Paths.get("/tmp/rmq-acl-sync"));
+                case "secrets":
+                    return new Secrets(context, new KubernetesApi(context), Secrets::administrator)
+                            .run(arguments);
                 case "release":
                     return Release.run(context, new Pod("").config(), arguments);
                 case "inspect":
