@@ -1,4 +1,4 @@
-# RocketMQ Dashboard on your own host name, with TLS and a login.
+# RocketMQ Dashboard on your own host name, with TLS. Log in as the ACL administrator.
 # Two replicas keep it available while a node restarts.
 mode: controller
 version: 5.5.0
@@ -11,5 +11,3 @@ console:
     tlsSecret: rocketmq-console-tls
     # To have cert-manager create the Secret, set an issuer:
     # annotations: {cert-manager.io/cluster-issuer: letsencrypt}
-  auth:
-    existingSecret: rocketmq-console-login

@@ -196,14 +196,15 @@ fn check_exposure(case: &ExposureCase, objects: &Objects) {
     }
     let expected_services = case.name_servers.len() + if case.has_node_ports { case.brokers.len() } else { 0 };
     assert_eq!(objects.node_port_service_count(), expected_services, "{}", case.values);
-    let files = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
+    let files =
+        objects.of_kind("ConfigMap").filter(|it| it.get("data").is_some()).flat_map(|it| entries_at(it, "data"));
     assert_eq!(files.filter(|(file, _)| file.contains("-broker-")).count(), case.brokers.len(), "{}", case.values);
 }
 
 /// Checks that a broker's config file, container ports and Service agree on its advertised host and port.
 fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
     let (group, _ordinal) = pod.rsplit_once('-').unwrap();
-    let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2"));
+    let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2-acl"));
     let (_, file) = entries_at(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap();
     let setting = |key: &str| file.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     assert_eq!(setting("brokerIP1"), Some(host), "{pod}: {}", case.values);

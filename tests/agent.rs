@@ -116,7 +116,7 @@ fn agent_config_map_is_rendered_only_with_the_agent() {
     for (values, is_needed) in [
         ("mode: controller\n", true),
         ("mode: standalone\nbroker: {deleteUnconsumed: true}\n", true),
-        ("mode: standalone\nagent: {enabled: false}\n", false),
+        ("mode: standalone\nagent: {enabled: false}\nacl: {enabled: false}", false),
         (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{NAMESRV_JOIN_VALUES}"), true),
     ] {
         let objects = render_valid(values).objects;
@@ -144,9 +144,9 @@ fn javaagent_option_includes_election_only_if_the_coordinator_elects() {
 fn controllers_load_the_agent_and_pass_it_the_log_format() {
     for (values, workload, loads_agent) in [
         ("", "rocketmq-controller", true),
-        ("agent: {enabled: false}", "rocketmq-namesrv", false),
+        ("agent: {enabled: false}\nacl: {enabled: false}", "rocketmq-namesrv", false),
         ("controller: {placement: namesrv}", "rocketmq-namesrv", true),
-        ("agent: {enabled: false}", "rocketmq-controller", false),
+        ("agent: {enabled: false}\nacl: {enabled: false}", "rocketmq-controller", false),
     ] {
         let objects = render_valid(&format!("logs: {{format: json}}\n{values}")).objects;
         assert_mounts_resolve(&objects);
@@ -168,7 +168,7 @@ fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
     }
 }
 
-/// These ConfigMaps now have the suffix `-v2`. Values that still use the old names must keep working.
+/// These ConfigMaps now have the suffix `-v2-acl`. Values that still use the old names must keep working.
 #[test]
 fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
     for legacy_name in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
@@ -180,7 +180,7 @@ fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
         ))
         .objects;
         let [object] = objects.as_slice() else { panic!("{objects:?}") };
-        assert_eq!(object.name, format!("{legacy_name}-v2"));
+        assert_eq!(object.name, format!("{legacy_name}-v2-acl"));
         assert_eq!(to_json(object)["metadata"]["labels"]["a"], "b");
 
         let volumes = json!([
@@ -190,7 +190,7 @@ fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
         let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
         let toolbox = pod_spec(&objects, "rocketmq-toolbox").to_string();
         // Both volumes refer to the new name.
-        assert_eq!(toolbox.matches(&format!("\"{legacy_name}-v2\"")).count(), 2);
+        assert_eq!(toolbox.matches(&format!("\"{legacy_name}-v2-acl\"")).count(), 2);
     }
 }
 
@@ -202,7 +202,7 @@ fn agent_volume_is_renamed_on_collision_with_a_user_volume() {
     );
     let objects = render_valid(&values).objects;
     assert_mounts_resolve(&objects);
-    let proxy_config = objects.iter().find(|object| object.name == "rocketmq-proxy-config-v2").unwrap();
+    let proxy_config = objects.iter().find(|object| object.name == "rocketmq-proxy-config-v2-acl").unwrap();
     // The user's volume occupies `/opt/rmq-agent`, so the agent is mounted with the suffix `-2`.
     assert_eq!(to_json(proxy_config)["data"]["proxy.sh"], "exec bash /opt/rmq-agent-2/probe.sh \"$@\"\n");
 }
@@ -225,6 +225,7 @@ fn agent_survives_a_patch_that_replaces_volumes_mounts_and_args() {
     let config = json!([{"name": "config", "configMap": {"name": "rocketmq-proxy-config"}}]);
     let values = format!(
         "proxy: {{enabled: true}}
+acl: {{enabled: false}}
 patches:
 - target: {{kind: Deployment, component: proxy}}
   json:

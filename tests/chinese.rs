@@ -193,7 +193,7 @@ fn next_steps_are_in_chinese() {
 #[test]
 fn addresses_are_explained_in_chinese() {
     let calls: [&[&str]; 3] = [
-        &["--set", "mode=dledger,broker.persistence.size=100Gi"],
+        &["--set", "mode=dledger,acl.enabled=false,broker.persistence.size=100Gi"],
         &["-f", "examples/host-network.yaml"],
         &["-f", "examples/proxies.yaml"],
     ];

@@ -4,7 +4,7 @@ use rmq::yaml::Node;
 use support::render::{parse_object, render_valid};
 
 const ACL: &str = "acl: {enabled: true, adminSecret: admin}\n";
-const EXPORTER: &str = "version: 4.9.7\nmode: standalone\nmetrics:\n  exporter:\n    image: rocketmq-exporter:0.0.2\n";
+const EXPORTER: &str = "version: 4.9.7\nacl: {enabled: false}\nmode: standalone\nmetrics:\n  exporter:\n    image: rocketmq-exporter:0.0.2\n";
 const ROLES_PATH: &str = "/tmp/rocketmq-console/data/role-permission.yml";
 const STATIC_LOCATIONS: &str = "SPRING_WEB_RESOURCES_STATICLOCATIONS";
 
@@ -83,7 +83,10 @@ fn with_acl_ordinary_users_have_no_pages_and_default_users_do_not_exist() {
 
 #[test]
 fn users_from_a_secret_keep_the_default_roles() {
-    assert_eq!(Application::new("console", "console: {auth: {existingSecret: users}}").file(ROLES_PATH), None);
+    assert_eq!(
+        Application::new("console", "console: {auth: {existingSecret: users}}\nacl: {enabled: false}").file(ROLES_PATH),
+        None
+    );
 }
 
 #[test]
@@ -200,10 +203,10 @@ fn the_exporter_waits_until_every_responding_name_server_lists_a_broker() {
 #[test]
 fn a_dashboard_without_a_login_listens_only_on_loopback() {
     for (values, address) in [
-        (String::new(), Some("127.0.0.1")),
-        ("console: {auth: {open: true}}".to_owned(), None),
-        ("console: {auth: {existingSecret: users}}".to_owned(), None),
-        (ACL.to_owned(), None),
+        ("acl: {enabled: false}", Some("127.0.0.1")),
+        ("acl: {enabled: false}\nconsole: {auth: {open: true}}", None),
+        ("acl: {enabled: false}\nconsole: {auth: {existingSecret: users}}", None),
+        ("", None),
     ] {
         let console = Application::new("console", &format!("mode: controller\n{values}"));
         assert_eq!(console.env("SERVER_ADDRESS"), address, "{values}");

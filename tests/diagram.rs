@@ -87,7 +87,10 @@ fn the_description_states_which_clients_can_connect() {
 fn the_replica_label_states_how_many_brokers_may_fail() {
     for (values, expected) in [
         ("", "3 replicas, tolerates 1 broker down"),
-        ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", "5 replicas, tolerates 2 brokers down"),
+        (
+            "{mode: dledger, version: 4.9.7, acl: {enabled: false}, broker: {replicas: 5}}",
+            "5 replicas, tolerates 2 brokers down",
+        ),
         ("controller: {replicas: 1}", "3 replicas, no fault tolerance"),
         ("mode: replicated", "3 replicas, no failover"),
         ("mode: standalone", "1 replica, no fault tolerance"),
@@ -212,7 +215,7 @@ fn failover_time_is_shown_only_for_measured_configurations() {
     for (values, pause) in [
         ("", "resumes in 6 s, at most 20 s"),
         ("broker: {coordinator: {enabled: false}}", "resumes after a pause"),
-        ("{mode: dledger, version: 4.9.7}", "resumes after a pause"),
+        ("{mode: dledger, version: 4.9.7, acl: {enabled: false}}", "resumes after a pause"),
     ] {
         let mut sources = Sources::default();
         let input = Input::File(sources.add("values.yaml", values));

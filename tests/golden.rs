@@ -148,7 +148,10 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
         for object in &objects {
             let is_load_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
             let context = format!("{}, {}/{}", example.name, object.kind, object.name);
-            if is_load_balancer || ["Ingress", "Job"].contains(&object.kind) {
+            if object.template == "secrets-job.yaml.j2" {
+                // The brokers wait for its Secrets.
+                assert_eq!(sync_wave(object), 0, "{context}");
+            } else if is_load_balancer || ["Ingress", "Job"].contains(&object.kind) {
                 blocking_objects += 1;
                 let workload =
                     objects.iter().find(|other| other.kind == "StatefulSet" && other.component == object.component);
@@ -283,7 +286,7 @@ fn every_proxy_setting_is_a_known_rocketmq_key() {
     let setting_lines = from_first_setting.take_while(|line| line.trim() != "}");
     let names: Vec<&str> = setting_lines.map(|line| line.split('"').nth(1).unwrap()).collect();
     assert!(names.len() > 5, "{names:?}");
-    for version in [Version::new(5, 2, 0), Version::new(5, 5, 0)] {
+    for version in [Version::new(5, 3, 0), Version::new(5, 5, 0)] {
         let table = keys::for_version(version).table().unwrap();
         for name in &names {
             assert!(table.key(keys::ConfigFile::Proxy, name).is_some(), "{name} in {version}");

@@ -131,7 +131,7 @@ fn proxies_use_the_max_message_size_of_the_brokers() {
         ("broker: {config: {maxMessageSize: 5000000}, configUnchecked: {maxMessageSize: 9000000}}\n", Some("9000000")),
     ] {
         let manifests = render_valid(&format!("proxy: {{enabled: true}}\n{config}"));
-        let text = &find_object(&manifests.objects, "ConfigMap", "rocketmq-proxy-config-v2").text;
+        let text = &find_object(&manifests.objects, "ConfigMap", "rocketmq-proxy-config-v2-acl").text;
         let line = text.lines().find_map(|line| line.trim().strip_prefix("\"maxMessageSize\": "));
         assert_eq!(line.map(|value| value.trim_end_matches(',')), expected);
     }
@@ -161,7 +161,7 @@ fn config_lines_from_a_secret_follow_those_from_the_config_map() {
 #[test]
 fn need_wait_for_service_is_set_only_for_versions_where_it_works() {
     for (version, waits) in [("5.2.0", false), ("5.3.1", false), ("5.5.0", true)] {
-        let rendered = render_valid(&format!("version: {version}\n"));
+        let rendered = render_valid(&format!("version: {version}\nacl: {{enabled: false}}"));
         let config = find_object(&rendered.objects, "ConfigMap", "rocketmq-namesrv-config");
         assert_eq!(config.text.contains("needWaitForService=true"), waits, "{version}");
     }

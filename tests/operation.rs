@@ -25,7 +25,10 @@ fn main_container(values: &str, component: &str) -> Value {
 
 /// Renders a standalone broker with `config` as its `broker.config`. Returns every value of `key` in its config file.
 fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
-    rendered_setting(&format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}"), key)
+    rendered_setting(
+        &format!("{{mode: standalone, version: {version}, acl: {{enabled: false}}, broker: {{config: {{{config}}}}}}}"),
+        key,
+    )
 }
 
 /// Returns every value of `key` in the config file of the first broker.
@@ -50,7 +53,7 @@ fn broker_pools_get_their_largest_default_unless_the_user_sizes_them() {
         // Only RocketMQ's start scripts read this variable, and `rmq` does not use them.
         ("5.5.0", "extraEnv: [{name: JAVA_OPT_EXT, value: '-XX:ActiveProcessorCount=2'}]", "4 4 32"),
     ] {
-        let values = format!("{{mode: standalone, version: {version}, broker: {{{broker}}}}}");
+        let values = format!("{{mode: standalone, version: {version}, acl: {{enabled: false}}, broker: {{{broker}}}}}");
         let sizes = ["sendMessage", "putMessageFuture", "heartbeat"]
             .map(|pool| rendered_setting(&values, &format!("{pool}ThreadPoolNums")).join(","));
         assert_eq!(sizes.join(" "), expected, "{values}");
@@ -99,7 +102,7 @@ fn binary_headers_get_a_warning_only_if_replicas_must_authenticate() {
         (format!("{{{acl}, mode: standalone, broker: {{{option}}}}}"), false),
         (format!("{{{acl}, version: 5.3.1, broker: {{{option}}}}}"), false),
         (format!("{{acl: {{enabled: true, adminSecret: admin, enforce: false}}, broker: {{{option}}}}}"), false),
-        (format!("{{broker: {{{option}}}}}"), false),
+        (format!("{{acl: {{enabled: false}}, broker: {{{option}}}}}"), false),
     ] {
         let mut sources = rmq::Sources::new();
         let manifests: String = render_valid(&values).objects.iter().flat_map(|item| ["---\n", &item.text]).collect();
@@ -116,7 +119,7 @@ fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
     for (values, expected) in [
         ("mode: controller", true),
         ("broker: {coordinator: {enabled: false}}", true),
-        ("agent: {enabled: false}", false),
+        ("agent: {enabled: false}, acl: {enabled: false}", false),
         ("mode: replicated", false),
     ] {
         let values = format!("{{{values}, metrics: {{podMonitor: {{enabled: true}}, alerts: {{enabled: true}}}}}}");
@@ -130,7 +133,7 @@ fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
 fn a_broker_keeps_an_open_transaction_unless_the_values_limit_its_checks() {
     for (values, expected) in [
         ("{}", ["2147483647"]),
-        ("{mode: dledger, agent: {enabled: false}}", ["2147483647"]),
+        ("{mode: dledger, agent: {enabled: false}, acl: {enabled: false}}", ["2147483647"]),
         ("broker: {config: {transactionCheckMax: 3}}", ["3"]),
     ] {
         assert_eq!(rendered_setting(values, "transactionCheckMax"), expected, "{values}");
@@ -169,7 +172,8 @@ fn timer_retry_is_enabled_in_versions_that_support_it() {
 fn versions_with_timer_messages_but_no_timer_retry_get_a_warning() {
     for (version, expected) in [("4.9.7", false), ("5.0.0", true), ("5.3.1", true), ("5.3.2", false), ("5.5.0", false)]
     {
-        let diagnostics = render(&format!("{{mode: standalone, version: {version}}}")).diagnostics;
+        let diagnostics =
+            render(&format!("{{mode: standalone, version: {version}, acl: {{enabled: false}}}}")).diagnostics;
         // RMQ607 is `timer-message-loss`.
         assert_eq!(diagnostics.iter().any(|finding| finding.code.number == 607), expected, "{version}");
     }
@@ -198,7 +202,7 @@ fn timer_roll_window_shrinks_to_fit_a_short_retention() {
         ("5.5.0", "fileReservedTime: 12, timerRollWindowSlot: 172800", &["172800"]),
     ] {
         let values = format!(
-            "{{mode: standalone, version: {version}, broker: {{deleteUnconsumed: true, config: {{{config}}}}}}}"
+            "{{mode: standalone, version: {version}, acl: {{enabled: false}}, broker: {{deleteUnconsumed: true, config: {{{config}}}}}}}"
         );
         assert_eq!(rendered_setting(&values, "timerRollWindowSlot"), expected, "{version} {config}");
         // The agent's cleaner copies pending timers instead.
@@ -211,7 +215,7 @@ fn timer_roll_window_shrinks_to_fit_a_short_retention() {
 fn rocksdb_extracts_its_library_under_a_fixed_name() {
     for (values, expected) in [
         ("{}", &["/tmp"][..]),
-        ("{mode: dledger, version: 4.9.7}", &[]),
+        ("{mode: dledger, version: 4.9.7, acl: {enabled: false}}", &[]),
         ("broker: {extraEnv: [{name: ROCKSDB_SHAREDLIB_DIR, value: /own}]}", &["/own"]),
     ] {
         let broker = main_container(values, "broker");
@@ -222,7 +226,8 @@ fn rocksdb_extracts_its_library_under_a_fixed_name() {
 
 #[test]
 fn every_container_requests_cpu_and_memory() {
-    let exporter = "{mode: dledger, version: 4.9.7, metrics: {exporter: {image: example.com/exporter:1}}}";
+    let exporter =
+        "{mode: dledger, version: 4.9.7, acl: {enabled: false}, metrics: {exporter: {image: example.com/exporter:1}}}";
     let mut checked = Vec::new();
     for values in ["{topics: [{name: orders}], proxy: {enabled: true}}", exporter] {
         for workload in ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| render_objects(values, kind)) {
@@ -261,9 +266,9 @@ fn changing_resource_requests_changes_the_job_name() {
         jobs.iter().map(|job| job["metadata"]["name"].clone()).collect::<Vec<_>>()
     };
     let no_requests = "{resources: {requests: {cpu: null, memory: null}}}";
-    let old = job_names(&format!("topicsJob: {no_requests}, smokeTest: {no_requests}"));
+    let old = job_names(&format!("topicsJob: {no_requests}, aclSync: {no_requests}, smokeTest: {no_requests}"));
     let new = job_names("");
-    assert!(new.len() == 2 && new.iter().all(|name| !old.contains(name)), "{old:?} {new:?}");
+    assert!(new.len() == 3 && new.iter().all(|name| !old.contains(name)), "{old:?} {new:?}");
 }
 
 /// Each row lists the components whose PodDisruptionBudget always allows the eviction of unready Pods.
@@ -275,7 +280,7 @@ fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
         ("proxy: {enabled: true}", &["namesrv", "controller", "proxy"][..]),
         ("{mode: standalone, broker: {groups: 1}}", &["namesrv", "broker"]),
         ("mode: replicated", &["namesrv"]),
-        ("{mode: dledger, version: 4.9.7}", &["namesrv"]),
+        ("{mode: dledger, version: 4.9.7, acl: {enabled: false}}", &["namesrv"]),
         ("controller: {placement: namesrv}", &["namesrv"]),
         ("broker: {persistence: {type: hostPath}}", &["namesrv"]),
         ("{broker: {persistence: {type: hostPath}}, controller: {placement: namesrv}}", &[]),

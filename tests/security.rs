@@ -155,7 +155,7 @@ fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
     all.extend(objects(PRODUCTION, "--only smoke-test"));
     let containers: Vec<&Value> =
         all.iter().filter_map(|object| object["spec"]["template"]["spec"]["containers"].as_array()).flatten().collect();
-    assert_eq!(containers.len(), 10);
+    assert_eq!(containers.len(), 11);
     for container in containers {
         let text = container.to_string();
         assert!(text.contains("/run/tls-ca/ca.crt") && text.contains("\"/run/tls-ca\""), "{}", container["name"]);
@@ -170,12 +170,13 @@ fn every_container_that_connects_verifies_and_only_servers_have_the_key() {
 #[test]
 fn values_and_their_manifests_get_the_same_findings() {
     let (public, local) = ("warning[RMQ710]", "info[RMQ711]");
+    let open = "acl: {enabled: false}\n";
     let balancer =
-        |settings| format!("external: {{type: loadBalancer, domain: a.example, loadBalancer: {{{settings}}}}}\n");
+        |settings| format!("{open}external: {{type: loadBalancer, domain: a.example, loadBalancer: {{{settings}}}}}\n");
     let proxies = "proxy: {enabled: true, service: LoadBalancer}\n";
     for (values, expected) in [
         (balancer(""), &[public, public][..]),
-        (balancer("") + ACL, &[public]),
+        (balancer("").replace(open, ""), &[public]),
         (balancer("sourceRanges: [10.0.0.0/8]") + proxies, &[]),
         (balancer("sourceRanges: [10.0.0.0/8, \"::/0\"]"), &[public, public]),
         (balancer("sourceRanges: [0.0.0.0/1, 128.0.0.0/1]"), &[public, public]),
@@ -185,10 +186,10 @@ fn values_and_their_manifests_get_the_same_findings() {
             balancer("annotations: {service.beta.kubernetes.io/azure-load-balancer-internal: \"false\"}"),
             &[public, public],
         ),
-        (proxies.to_owned(), &[public]),
-        (proxies.to_owned() + ACL, &[]),
-        (include_str!("../examples/host-network.yaml").to_owned(), &[local, local]),
-        ("version: 4.9.7\nbroker: {config: {aclEnable: true}}\n".to_owned(), &["warning[RMQ707]"]),
+        (proxies.to_owned() + open, &[public]),
+        (proxies.to_owned(), &[]),
+        (include_str!("../examples/host-network.yaml").to_owned() + open, &[local, local]),
+        ("version: 4.9.7\nbroker: {config: {aclEnable: true}}\n".to_owned() + open, &["warning[RMQ707]"]),
     ] {
         assert_eq!(findings(&values), expected, "{values}");
         assert_eq!(findings(&rmq("render -f -", &values).success()), expected, "the manifests of {values}");
@@ -202,7 +203,7 @@ fn the_production_profile_and_examples_have_no_warning() {
         rmq("lint --deny warning -", values).success();
     }
     let (production, basic) = (objects(&profile, ""), objects(&rmq("init", "").success(), ""));
-    for feature in [PROVIDER, "authServer=true", "kubernetes.io/metadata.name", "minDomains", "PrometheusRule"] {
+    for feature in ["authServer=true", "kubernetes.io/metadata.name", "minDomains", "PrometheusRule"] {
         assert!(!components_with(&production, feature).is_empty(), "{feature}");
         assert!(components_with(&basic, feature).is_empty(), "{feature}");
     }

@@ -33,6 +33,15 @@ impl Cluster {
         self.resolved().clients.as_ref()
     }
 
+    /// Returns this cluster without ACL, if it has ACL only by default.
+    pub(crate) fn without_default_acl(&self) -> Option<Self> {
+        self.acl.as_ref().filter(|acl| acl.location.is_none())?;
+        let mut open = Self { acl: None, ..self.clone() };
+        let resolved = &mut open.brokers.process.workload.resolved;
+        (resolved.acl_sync, resolved.secrets_job) = (None, None);
+        Some(open)
+    }
+
     pub(crate) fn enforces_acl(&self) -> bool {
         self.acl.as_ref().is_some_and(|acl| acl.enforce)
     }
@@ -46,17 +55,12 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn has_network_policies(&self) -> bool {
-        self.network_policies.unwrap_or_else(|| self.enforces_acl())
-    }
-
     /// Returns true if a NetworkPolicy selects the Pods of a role.
     ///
     /// Policies add up, so one that admits clients opens a default-deny namespace. By default, only Pods that enforce
-    /// ACL therefore get one, unless the values list the clients.
+    /// ACL therefore get one.
     pub(crate) fn has_network_policy(&self, role: Role) -> bool {
-        self.network_policies
-            .unwrap_or_else(|| self.is_enforcing(role) || (self.enforces_acl() && self.allowed_clients().is_some()))
+        self.network_policies.unwrap_or_else(|| self.is_enforcing(role))
     }
 
     /// Returns true if name servers, controllers and replication admit only the cluster's Pods and its administrator.

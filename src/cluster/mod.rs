@@ -116,7 +116,7 @@ pub struct Cluster {
     pub(crate) tls: Option<Fact<Tls>>,
     /// True if Pods set their UID and GID; otherwise the platform assigns them.
     pub(crate) has_fixed_ids: bool,
-    /// `networkPolicy.enabled`.
+    /// Whether the values ask for NetworkPolicies; `None` for the default.
     pub(crate) network_policies: Option<bool>,
     /// The logging settings of RocketMQ's servers.
     pub(crate) logs: Logs,

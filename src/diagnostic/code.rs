@@ -230,7 +230,7 @@ codes! {
     /// Fix: set `application.resourceTrackingMethod: annotation` in `argocd-cm`, sync, and annotate the PVCs.
     CLAIMS_UNPROTECTED = 69 "claims-unprotected";
     /// `rmq lint --production`: brokers enforce no ACL, so any client can read, write and delete messages.
-    /// Fix: set `acl.enabled: true`, and remove `acl.enforce: false`.
+    /// Fix: remove `acl.enabled: false` and `acl.enforce: false`.
     PRODUCTION_WITHOUT_ACL = 70 "production-without-acl";
     /// `rmq lint --production`: a user that you remove from the values keeps its access.
     /// Fix: remove `acl.sync`, or set it to `prune`.
@@ -239,7 +239,7 @@ codes! {
     /// Fix: set `tls.enabled: true` and `tls.mode: required`.
     PRODUCTION_WITHOUT_TLS = 72 "production-without-tls";
     /// `rmq lint --production`: every Pod can reach the name servers, which list all topics and brokers.
-    /// Fix: set `networkPolicy.enabled: true`, and list your applications in `networkPolicy.clients`.
+    /// Fix: list your applications in `networkPolicy.clients`.
     PRODUCTION_WITHOUT_CLIENT_LIST = 73 "production-without-client-list";
     /// `rmq lint --production`: the Dashboard has no login.
     /// Fix: enable ACL, set `console.auth.existingSecret`, or set `console.enabled: false`.

@@ -21,7 +21,7 @@ mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
 pub use crate::diagnostic::shell::shell_quote;
-use crate::diagnostic::{Diagnostics, Report};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity};
 use crate::k8s::digest;
 use environment::Templates;
 #[cfg(feature = "cli")]
@@ -253,6 +253,20 @@ pub(crate) fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<
 
 /// Renders all objects and applies the user's patches. The smoke test is included only if `selectors` name it.
 pub(crate) fn render_patched(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
+    let mut report = render_and_patch(cluster, selectors);
+    // Stored patches were written for the Pods of an open cluster.
+    if report.value.is_none()
+        && let Some(open) = cluster.without_default_acl()
+        && render_and_patch(&open, selectors).value.is_some()
+    {
+        let note = "ACL is on by default, and changes the Pods. To run an open cluster, set `acl.enabled: false`";
+        let explain = |it: &Diagnostic| if it.severity == Severity::Error { it.clone().note(note) } else { it.clone() };
+        report.diagnostics = report.diagnostics.iter().map(explain).collect();
+    }
+    report
+}
+
+fn render_and_patch(cluster: &Cluster, selectors: &[String]) -> Report<Vec<Rendered>> {
     Report::from(render(cluster, selectors)).and_then(|mut objects| {
         let mut diagnostics = patch::apply(cluster, &mut objects);
         if !diagnostics.has_errors() {

@@ -139,6 +139,10 @@ pub fn starter(options: &Starter, zones: Option<u32>, profile: Profile) -> Strin
     }
     writer.out.push('\n');
     writer.write_field(optional, "topics", "[{name: orders}]");
+    if options.mode == Mode::Dledger {
+        writer.write_section("acl");
+        writer.write_field("", "acl.enabled", "false");
+    }
     if profile == Profile::Production {
         writer.write_production_sections(options);
         writer.write_helper_limits();

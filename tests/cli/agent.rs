@@ -7,6 +7,9 @@ use crate::rmq;
 const COMPONENTS: &str = "topics: [{name: a}]\nbroker: {groups: 2}\n";
 const ACL: &str = "acl: {enabled: true, adminSecret: admin}\n";
 const DISABLED: &str = "agent: {enabled: false}\n";
+/// The ACL settings that work with and without the agent.
+const STATIC_ACL: &str = "acl: {adminSecret: admin, sync: create}\n";
+const OPEN: &str = "acl: {enabled: false}\n";
 const SEPARATE: &str = "agent: {embed: false}\n";
 const FORWARD: &str = "broker: {rollout: {forward: true}}\n";
 const MODES: [&str; 6] = [
@@ -37,7 +40,7 @@ fn live(args: &[&str], values: &str) -> String {
 #[test]
 fn no_mode_has_a_trace_of_a_disabled_agent() {
     for mode in MODES {
-        let output = run(&["render"], &[mode, COMPONENTS, DISABLED].concat());
+        let output = run(&["render"], &[mode, COMPONENTS, OPEN, DISABLED].concat());
         assert!(output.stdout.contains("kind: Job"), "{mode}{}", output.stderr);
         for trace in ["rmq-agent", "-javaagent", "binaryData", "name: coordinator", "probe.sh"] {
             assert!(!output.stdout.contains(trace), "{mode}has {trace}");
@@ -56,13 +59,15 @@ fn the_acl_provider_does_not_depend_on_the_agent() {
 
 #[test]
 fn survives_and_plan_agree_with_the_finding() {
-    for input in [DISABLED.to_owned(), run(&["render"], DISABLED).stdout] {
+    let values = [STATIC_ACL, DISABLED].concat();
+    for input in [run(&["render"], &values).stdout, values] {
         assert!(run(&["survives"], &input).stdout.contains("message loss cannot be ruled out (RMQ417)"));
     }
     for (settings, loses_messages, loses_offsets) in
         [("", true, true), ("version: 5.5.1\n", true, false), ("mode: replicated\n", false, true)]
     {
-        let (old, new) = ([settings, COMPONENTS].concat(), [settings, COMPONENTS, DISABLED].concat());
+        let old = [settings, COMPONENTS, STATIC_ACL].concat();
+        let new = [&old, DISABLED].concat();
         for text in [run(&["render"], &new).stderr, plan(&old, &new).stdout] {
             assert_eq!(text.contains("can lose acknowledged messages"), loses_messages, "{text}");
             assert_eq!(text.contains("no consumer offsets"), loses_offsets, "{text}");
@@ -73,7 +78,8 @@ fn survives_and_plan_agree_with_the_finding() {
 #[test]
 fn plan_assesses_the_switch_in_both_directions() {
     for mode in MODES {
-        let (on, off) = ([mode, COMPONENTS].concat(), [mode, COMPONENTS, DISABLED].concat());
+        let on = [mode, COMPONENTS, OPEN].concat();
+        let off = [&on, DISABLED].concat();
         for output in [plan(&on, &off), plan(&off, &on)] {
             assert!(output.stdout.contains("Harmless changes"), "{mode}{}", output.stderr);
             assert!(!output.stdout.to_lowercase().contains("not assessed"), "{mode}{}", output.stdout);
@@ -100,7 +106,7 @@ fn plan_reports_a_missing_or_pruned_jar() {
     let complete = cluster.clone() + &jar;
     assert!(plan(&complete, SEPARATE).stdout.starts_with("No changes"));
 
-    let older = complete.replace("rocketmq-agent-", "rocketmq-agent-old");
+    let older = complete.replace("rocketmq-agent-", "rocketmq-agent-old").replace("-secrets-", "-secrets-old");
     for old in [&cluster, &older] {
         assert!(plan(old, SEPARATE).stdout.starts_with("New Pods cannot start without this ConfigMap"));
     }
@@ -119,7 +125,8 @@ fn only_names_the_shared_objects_that_it_adds() {
 
 #[test]
 fn no_patch_removes_a_jar_silently() {
-    let jar = run(&["render", "--only", "agent", "-o", "name"], "{}").stdout.trim().replace("configmap/", "name: ");
+    let jar = run(&["render", "--only", "agent", "-o", "name"], "{}").stdout;
+    let jar = jar.lines().next().unwrap().replace("configmap/", "name: ");
     let broker = "kind: StatefulSet, component: broker";
     let container =
         |fields| format!("strategic: {{spec: {{template: {{spec: {{containers: [{{name: broker, {fields}}}]}}}}}}}}");

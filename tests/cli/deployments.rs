@@ -35,7 +35,7 @@ fn values_reach_the_manifests() {
         ("topics: [{name: a, type: mixed}]", "enableMixedMessageType=true"),
         ("mode: standalone\nbroker: {persistence: {existingClaim: messages}}", "claimName: messages"),
         ("broker: {persistence: {storageClass: '-'}}", "storageClassName: \"\""),
-        ("mode: replicated\nversion: 4.9.7", "brokerRole=SYNC_MASTER"),
+        ("mode: replicated\nversion: 4.9.7\nacl: {enabled: false}", "brokerRole=SYNC_MASTER"),
     ] {
         let output = render(values);
         assert!(output.stdout.contains(expected), "{values}\n{}", output.stderr);
@@ -100,7 +100,7 @@ fn a_quota_needs_limits_or_a_limit_range() {
 
 #[test]
 fn an_ingress_without_acl_is_reported_in_values_and_manifests() {
-    for (acl, is_open) in [("", true), ("acl: {enabled: true, adminSecret: a}", false)] {
+    for (acl, is_open) in [("acl: {enabled: false}", true), ("", false)] {
         let output = render(&format!("proxy: {{enabled: true, ingress: {{host: mq.example}}}}\n{acl}"));
         assert_eq!([output.stderr, lint(&output.stdout)].map(|findings| findings.contains("RMQ710")), [is_open; 2]);
     }

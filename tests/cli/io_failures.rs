@@ -16,9 +16,9 @@ use crate::rmq;
 type Files = BTreeMap<String, String>;
 
 /// Renders into namespace `one`. The caller appends the output directory.
-const FIRST_RENDER_ARGS: [&str; 4] = ["render", "-n", "one", "--output-dir"];
+const FIRST_RENDER_ARGS: [&str; 5] = ["render", "--set=acl.adminSecret=admin", "-n", "one", "--output-dir"];
 /// Writes the same file names as `FIRST_RENDER_ARGS` with different contents.
-const SECOND_RENDER_ARGS: [&str; 4] = ["render", "-n", "other", "--output-dir"];
+const SECOND_RENDER_ARGS: [&str; 5] = ["render", "--set=acl.adminSecret=admin", "-n", "other", "--output-dir"];
 
 fn read_files(dir: &TempDir, subdir: &str) -> Files {
     dir.list(subdir).into_iter().map(|name| (name.clone(), dir.read(&format!("{subdir}/{name}")))).collect()

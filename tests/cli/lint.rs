@@ -47,7 +47,7 @@ fn manifests_in_several_files_are_linted_together() {
     let dir = TempDir::new().with_file("values.yaml", "broker: {config: {fileReservedTime: 72}}\n");
     let render = ["render", "-f", "values.yaml", "--output-dir", "out"];
     rmq(render).current_dir(dir.path()).run().success();
-    let config_map = "out/ConfigMap-rocketmq-broker-config-controller-v2.yaml";
+    let config_map = "out/ConfigMap-rocketmq-broker-config-controller-v2-acl.yaml";
     let stateful_set = "out/StatefulSet-rocketmq-broker.yaml";
     // Inject an invalid value (RMQ303) and an unknown key (RMQ302) whose value is a secret.
     let faulty =

@@ -15,12 +15,12 @@ fn lint(input: &str) -> CommandOutput {
 fn each_omission_fails_only_the_checklist() {
     assert_eq!(lint(PRODUCTION).code, 0);
     for (old, new, codes) in [
-        ("acl:\n  enabled: true", "acl:\n  enabled: false", &["RMQ070"][..]),
+        ("\nacl:\n", "\nacl:\n  enabled: false\n", &["RMQ070"][..]),
         ("sync: prune", "sync: prune\n  enforce: false", &["RMQ070", "RMQ712"]),
         ("sync: prune", "sync: update", &["RMQ071"]),
         ("tls:\n  enabled: true", "tls:\n  enabled: false", &["RMQ072"]),
         ("verify: true", "mode: preferred", &["RMQ072"]),
-        ("networkPolicy:\n  enabled: true", "networkPolicy:\n  enabled: false", &["RMQ073"]),
+        ("networkPolicy:\n", "networkPolicy:\n  enabled: false\n", &["RMQ073"]),
         ("alerts:\n    enabled: true", "alerts:\n    enabled: false", &["RMQ075"]),
         ("traffic: {perSecond: 200, size: 1Ki}", "", &["RMQ076"]),
         ("version: 5.5.0", "", &["RMQ077"]),
@@ -86,5 +86,6 @@ fn common_admission_policies_accept_the_production_profile() {
         let values = rmq(["init", "--profile", "production", "--mode", mode]).run().success();
         assert_eq!(rejected_containers(&values), [""; 0], "{mode}");
     }
-    assert_eq!(rejected_containers("{}"), ["namesrv", "controller", "console", "toolbox", "smoke-test"]);
+    let unlimited = ["namesrv", "controller", "secrets", "console", "toolbox", "acl-sync", "smoke-test"];
+    assert_eq!(rejected_containers("{}"), unlimited);
 }

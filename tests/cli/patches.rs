@@ -121,7 +121,10 @@ fn patches_of_the_toolbox_pod_leave_its_scripts_working() {
         let volumes = "[{name: logs, emptyDir: {}}, {name: tmp, emptyDir: {}}]";
         let operation = format!("{{op: replace, path: /spec/template/spec/volumes, value: {volumes}}}");
         let values = format!("patches: [{{target: {target}, json: [{operation}]}}]");
-        let manifests = rmq(["render", "-f", "-", "--only", "toolbox"]).stdin(values).run().success();
+        let render = |values: &str| rmq(["render", "-f", "-", "--only", "toolbox"]).stdin(values).run();
+        // The patch drops the volumes with the credentials, which stored values did not have.
+        assert!(render(&values).failure().contains("set `acl.enabled: false`"));
+        let manifests = render(&format!("{values}\nacl: {{enabled: false}}")).success();
         assert!(!manifests.contains("sizeLimit"), "{manifests}");
         assert_eq!(manifests.matches("name: rmq-scripts").count(), 2, "a mount and its volume: {manifests}");
     }

@@ -32,7 +32,9 @@ fn shared_settings_reach_every_object_and_pod_but_no_selector() {
         podAnnotations: {backup: daily}\nnodeSelector: {pool: mq}\ntolerations: [{key: mq, operator: Exists}]\n\
         priorityClassName: mq\nipFamilyPolicy: PreferDualStack\n";
     let local = format!("{NODES}\nexternal: {{type: nodePort}}\nbroker: {{persistence: {{type: local}}}}\n");
-    for base in [EVERY_COMPONENT, &local, "version: 4.9.7\nmetrics: {exporter: {image: exporter:1}}\n"] {
+    for base in
+        [EVERY_COMPONENT, &local, "version: 4.9.7\nacl: {enabled: false}\nmetrics: {exporter: {image: exporter:1}}\n"]
+    {
         let values = format!("{base}{shared}");
         for object in [objects(&values, &[]), objects(&values, &["--only", "smoke-test"])].concat() {
             let (metadata, spec) = (&object["metadata"], &object["spec"]);
@@ -69,7 +71,9 @@ fn a_components_own_value_wins() {
 #[test]
 fn the_dashboard_runs_alike_behind_every_kind_of_route() {
     let deployment = |route: &str| {
-        let console = format!("networkPolicy: {{enabled: true, clients: [{{namespace: a}}]}}\nconsole:\n  {route}\n");
+        let console = format!(
+            "acl: {{enabled: false}}\nnetworkPolicy: {{enabled: true, clients: [{{namespace: a}}]}}\nconsole:\n  {route}\n"
+        );
         assert!(run(&["render", "-f"], &console).stderr.contains("error[RMQ701]"), "{route}");
         let rendered = objects(&format!("{console}  auth: {{existingSecret: login, plaintext: true}}"), &[]);
         ["Deployment", "NetworkPolicy"].map(|kind| find(&rendered, kind, "rocketmq-console").clone())
@@ -91,7 +95,12 @@ fn lint_reports_a_route_that_a_policy_blocks() {
 
 #[test]
 fn a_headless_service_declares_every_port_of_its_brokers() {
-    let modes = ["mode: controller", "mode: replicated", "mode: replicated\nversion: 4.9.7", "mode: dledger"];
+    let modes = [
+        "mode: controller",
+        "mode: replicated",
+        "version: 4.9.7\nmode: replicated\nacl: {enabled: false}",
+        "mode: dledger\nacl: {enabled: false}",
+    ];
     let exposures = ["none", "nodePort", "loadBalancer", "hostNetwork"];
     for (mode, exposure) in modes.iter().flat_map(|mode| exposures.map(|exposure| (mode, exposure))) {
         let values =
@@ -155,7 +164,9 @@ fn findings_name_their_field() {
 #[test]
 fn one_load_balancer_can_differ() {
     let internal = "service.beta.kubernetes.io/azure-load-balancer-internal";
-    let shared = format!("external:\n  type: loadBalancer\n  loadBalancer:\n    annotations: {{{internal}: 'true'}}\n");
+    let shared = format!(
+        "acl: {{enabled: false}}\nexternal:\n  type: loadBalancer\n  loadBalancer:\n    annotations: {{{internal}: 'true'}}\n"
+    );
     let values = format!("{shared}    services: {{rocketmq-broker-1: {{annotations: {{{internal}: 'false'}}}}}}");
     let rendered = objects(&values, &[]);
     let annotation = |name| &find(&rendered, "Service", name)["metadata"]["annotations"][internal];
@@ -186,7 +197,7 @@ fn the_dashboard_has_an_address_unless_it_listens_on_loopback() {
         ("{extraEnv: [{name: SERVER_ADDRESS, value: 0.0.0.0}]}", true),
         ("{auth: {open: true}, extraEnv: [{name: SERVER_ADDRESS, value: 127.0.0.1}]}", false),
     ] {
-        let values = format!("console: {console}\n");
+        let values = format!("console: {console}\nacl: {{enabled: false}}\n");
         let manifests = run(&["render", "-f"], &values).success();
         for input in [&values, &manifests] {
             let table = run(&["addresses", "-f"], input).success();

@@ -109,7 +109,7 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     let hook = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: test\n  annotations:\n    helm.sh/hook: test\n    \
                 postrenderer.helm.sh/postrender-filename: mq/templates/tests/t.yaml\n";
     let count = |text: &str, needle: &str| text.matches(needle).count();
-    let jobs_and_hooks = |text: &str| (count(text, "kind: Job\n"), count(text, "helm.sh/hook: test\n"));
+    let jobs_and_hooks = |text: &str| (count(text, "name: smoke-test\n"), count(text, "helm.sh/hook: test\n"));
 
     let alone = rmq(["post-render"]).stdin(helm_stream(&[&annotated])).run().success();
     assert_eq!(jobs_and_hooks(&alone), (1, 1), "{alone}");
@@ -124,7 +124,7 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     assert_eq!(jobs_and_hooks(&with_subchart_hook), (1, 2), "{with_subchart_hook}");
 
     let helm_3 = rmq(["post-render"]).stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
-    assert_eq!(count(&helm_3, "kind: Job\n"), 0);
+    assert_eq!(count(&helm_3, "name: smoke-test\n"), 0);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn the_hook_has_the_same_delete_policy_as_the_chart() {
     let annotated = CLUSTER_DOCUMENT
         .replace("spec:", "  annotations: {postrenderer.helm.sh/postrender-filename: mq/templates/c.yaml}\nspec:");
     let stdout = rmq(["post-render"]).stdin(annotated).run().success();
-    let job = stdout.split("\n---\n").find(|document| document.contains("kind: Job\n")).unwrap();
+    let job = stdout.split("\n---\n").find(|document| document.contains("name: smoke-test\n")).unwrap();
     assert!(job.contains(&format!("    helm.sh/hook-delete-policy: \"{policy}\"\n")), "{job}");
     assert_eq!(stdout.matches("hook-delete-policy").count(), 1);
 }
@@ -157,10 +157,10 @@ fn persistent_volumes_get_the_helm_keep_policy() {
     let count = |text: &str, needle: &str| text.matches(needle).count();
     let kept = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     let policies = count(&kept, "\n    helm.sh/resource-policy: keep\n");
-    // One volume for each of the three replicas in two broker groups. The agent's jar always has the policy.
-    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 7), "{kept}");
+    // One volume for each of the three replicas in two broker groups. The two jars always have the policy.
+    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 8), "{kept}");
     let without_helm = rmq(["post-render"]).stdin(cluster.replace(": Helm", ": rmq")).run().success();
-    assert_eq!(count(&without_helm, "resource-policy"), 1);
+    assert_eq!(count(&without_helm, "resource-policy"), 2);
 }
 
 #[test]

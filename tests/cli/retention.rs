@@ -13,13 +13,19 @@ fn lines_with<'a>(text: &'a str, part: &str) -> Vec<&'a str> {
 /// A broker whose agent fails to load must delete nothing, so RocketMQ's cleaner is off in the config itself.
 #[test]
 fn only_the_agent_deletes_messages_unless_the_values_choose_otherwise() {
-    let modes = ["controller", "replicated", "standalone", "dledger", "standalone,version=4.9.7"];
+    let modes = [
+        "controller",
+        "replicated",
+        "standalone",
+        "dledger,acl.enabled=false",
+        "standalone,version=4.9.7,acl.enabled=false",
+    ];
     for mode in modes {
         for (choice, hours, keeps) in [
             ("", 72, true),
             (",broker.config.fileReservedTime=1", 1, true),
             (",broker.deleteUnconsumed=true", 72, false),
-            (",agent.enabled=false,broker.config.fileReservedTime=5", 5, false),
+            (",agent.enabled=false,acl.enabled=false,broker.config.fileReservedTime=5", 5, false),
         ] {
             let manifests = render(&format!("mode={mode}{choice}"));
             let setting = |key| lines_with(&manifests, key).first().map(ToString::to_string);
@@ -60,9 +66,9 @@ fn the_deletion_batch_is_a_tenth_of_the_volume() {
         ("broker.persistence.size=100Gi", None),
         ("broker.persistence.size=5Gi,broker.config.mappedFileSizeCommitLog=134217728", Some(4)),
         ("broker.config.deleteFileBatchMax=3", Some(3)),
-        ("mode=dledger", None),
-        ("mode=dledger,version=5.1.4", None),
-        ("mode=standalone,version=4.9.7", None),
+        ("mode=dledger,acl.enabled=false", None),
+        ("mode=dledger,version=5.1.4,acl.enabled=false", None),
+        ("mode=standalone,version=4.9.7,acl.enabled=false", None),
     ] {
         // Each of the three brokers has its own config file.
         let expected = expected.map_or_default(|files| vec![format!("deleteFileBatchMax={files}"); 3]);

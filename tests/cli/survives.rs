@@ -158,8 +158,8 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
             "{mode: replicated, broker: {acknowledge: oneCopy, config: {flushDiskType: ASYNC_FLUSH}}}",
             "before flushing them",
         ),
-        ("{agent: {enabled: false}, broker: {antiAffinity: none}}", "before flushing them"),
-        ("{mode: dledger, broker: {antiAffinity: none}}", "DLedger ignores `SYNC_FLUSH`"),
+        ("{agent: {enabled: false}, acl: {enabled: false}, broker: {antiAffinity: none}}", "before flushing them"),
+        ("{mode: dledger, acl: {enabled: false}, broker: {antiAffinity: none}}", "DLedger ignores `SYNC_FLUSH`"),
     ] {
         let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
@@ -188,7 +188,7 @@ fn unsafe_settings_in_manifests_weaken_the_verdict_about_message_loss() {
 #[test]
 fn failover_time_is_stated_only_for_measured_configurations() {
     for values in [
-        "{mode: dledger, version: 4.9.7}",
+        "{mode: dledger, version: 4.9.7, acl: {enabled: false}}",
         "broker: {coordinator: {enabled: false}}",
         "broker: {coordinator: {election: false}}",
         "broker: {replicas: 5}",

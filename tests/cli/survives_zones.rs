@@ -62,7 +62,12 @@ fn values_with_zones_get_the_zone_verdict_first() {
         &[OUTAGE_VERDICT, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"],
     );
     assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], SURVIVES, &[RESUME_VERDICT]);
-    assert_report("{zones: 3, mode: dledger, broker: {replicas: 5}}", &[], SURVIVES, &["3 of 5 brokers remain"]);
+    assert_report(
+        "{zones: 3, mode: dledger, acl: {enabled: false}, broker: {replicas: 5}}",
+        &[],
+        SURVIVES,
+        &["3 of 5 brokers remain"],
+    );
     assert_report("{zones: 3, mode: replicated}", &[], FAILS, &["no automatic failover"]);
     assert_report("{zones: 3, controller: {replicas: 1}}", &[], FAILS, &["no quorum"]);
 }

@@ -18,7 +18,7 @@ use crate::{CLIENT_LOCATIONS, analyze_connectivity, run_pipeline, verdict_summar
 const VALUES_OVERRIDES: &[&str] = &[
     "mode: replicated",
     "{mode: standalone, broker: {groups: 2}}",
-    "{mode: dledger, version: 4.9.7}",
+    "{mode: dledger, version: 4.9.7, acl: {enabled: false}}",
     "controller: {placement: namesrv}",
     "{clusterName: shop, dns: {clusterDomain: k8s.example}}",
     "networkPolicy: {enabled: true}",
@@ -245,7 +245,9 @@ fn network_policies_allow_the_replication_port_of_each_version() {
         ("by-address", "mode: controller, version: 5.1.0", "yes yes yes"),
         ("by-address", "mode: controller, version: 5.1.1", "yes yes yes"),
     ] {
-        let overlay = format!("{{{settings}, broker: {{port: 30111}}, networkPolicy: {{enabled: true}}}}");
+        let overlay = format!(
+            "{{{settings}, acl: {{enabled: false}}, broker: {{port: 30111}}, networkPolicy: {{enabled: true}}}}"
+        );
         let values = apply_overrides(&read_example(example), &[&overlay]);
         assert!(assert_parity_if_renders(&values), "{values}");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), expected, "{values}");
@@ -256,7 +258,7 @@ fn network_policies_allow_the_replication_port_of_each_version() {
 #[test]
 fn the_smallest_port_step_opens_no_replication_port_to_clients() {
     for mode in ["replicated", "controller"] {
-        let overlay = format!("{{mode: {mode}, version: 5.1.0, broker: {{portStep: 3}}}}");
+        let overlay = format!("{{mode: {mode}, version: 5.1.0, acl: {{enabled: false}}, broker: {{portStep: 3}}}}");
         let values = apply_overrides(&read_example("by-address"), &[&overlay, "networkPolicy: {enabled: true}"]);
         assert!(assert_parity_if_renders(&values), "{values}");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), "yes yes yes", "{values}");

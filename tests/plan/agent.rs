@@ -19,7 +19,7 @@ fn assert_only_restarts(assessment: &Assessment) {
 fn with_other_agent_build(manifests: &str) -> String {
     let jar = "rmq-agent.jar: \"";
     apply_replacements(
-        manifests,
+        &manifests.replace("rocketmq-secrets-", "rocketmq-secrets-1"),
         &[
             ("rocketmq-agent-", "rocketmq-agent-1"),
             ("rocketmq-topics-", "rocketmq-topics-1"),
@@ -35,7 +35,8 @@ fn without_agent_config_map(manifests: &str) -> String {
 
 #[test]
 fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed() {
-    let values = read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\nprotectClaims: false\n";
+    let values =
+        read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\nprotectClaims: false\nacl: {enabled: false}\n";
     let (old, new) = (read("tests/e2e/released/coordinator.yaml"), render(&values));
     let new = new.replace("namespace: default", "namespace: upgraded").replace(".default.svc", ".upgraded.svc");
     assert_only_restarts(&assess(&old, &new));
@@ -54,7 +55,20 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
     assert_eq!(worst_severity(&unpinned), Some(Severity::Refused), "{}", plan_text(&unpinned));
     assert!(plan_text(&unpinned).contains("`protectClaims: false`"), "{}", plan_text(&unpinned));
 
-    let pinned = assess(&old, &render(&format!("{values}protectClaims: false\n")));
+    let careless = plan_text(&assess(&old, &render(&format!("{values}protectClaims: false\n"))));
+    for text in ["The rollout stops", "`acl.enabled: false`", "`acl.enforce: false`"] {
+        assert!(careless.contains(text), "{careless}");
+    }
+
+    let prepared = render(&format!("{values}protectClaims: false\nacl: {{enforce: false}}\n"));
+    let enforced = render(&format!("{values}protectClaims: false\n"));
+    for (step, rejects_clients) in [(assess(&old, &prepared), false), (assess(&prepared, &enforced), true)] {
+        let text = plan_text(&step);
+        assert!(step.not_assessed.is_empty() && !text.contains("The rollout stops"), "{text}");
+        assert_eq!(text.contains("Clients without ACL credentials"), rejects_clients, "{text}");
+    }
+
+    let pinned = assess(&old, &render(&format!("{values}protectClaims: false\nacl: {{enabled: false}}\n")));
     assert!(pinned.not_assessed.is_empty(), "{}", plan_text(&pinned));
     assert!(worst_severity(&pinned) < Some(Severity::Refused), "{}", plan_text(&pinned));
 }
@@ -63,7 +77,7 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
 fn the_upgrade_from_15b44d42_assesses_the_proxies() {
     let old = read("tests/e2e/released/chaos-15b44d42.yaml");
     let old = old.replace("namespace: chaos", "namespace: default").replace(".chaos.svc", ".default.svc");
-    let settings = "proxy.enabled=true,proxy.replicas=1,console.enabled=false,protectClaims=false,\
+    let settings = "proxy.enabled=true,proxy.replicas=1,console.enabled=false,protectClaims=false,acl.enabled=false,\
          broker.jvm.direct=null,broker.jvm.heap=\"384Mi\",broker.resources.limits.memory=\"8Gi\",\
          broker.config.mappedFileSizeCommitLog=1048576";
     let new = try_render(&read("tests/e2e/values/small.yaml"), Some(settings)).unwrap();
@@ -100,7 +114,7 @@ fn controllers_that_lose_the_agent_can_lose_elections() {
 
 #[test]
 fn upgrading_a_script_launched_proxy_only_restarts_it() {
-    let new = render("mode: standalone\nproxy: {enabled: true}\n");
+    let new = render("mode: standalone\nproxy: {enabled: true}\nacl: {enabled: false}\n");
     // Derive the old manifests by removing the agent, and by starting the proxy through the old script.
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
@@ -151,7 +165,7 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
 
 #[test]
 fn a_new_agent_build_only_restarts_pods() {
-    for values in [ALL_COMPONENTS_VALUES, "mode: dledger\n"] {
+    for values in [ALL_COMPONENTS_VALUES, "mode: dledger\nacl: {enabled: false}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
         let assessment = assess(&old, &with_other_agent_build(&old));
         assert_only_restarts(&assessment);
@@ -259,7 +273,8 @@ fn a_new_agent_with_the_old_image_is_an_outage() {
     let version = current_agent_version();
     for tag in ["5.5.0-rmq-abcdefabcd", "5.5.0-custom"] {
         let current = render(&in_image(tag));
-        let forgotten = assess(&apply_replacements(&current, &[(&version, "abcdefabcd")]), &current);
+        let forgotten =
+            assess(&apply_replacements(&current, &[(&version, "abcdefabcd"), ("-secrets-", "-secrets-1")]), &current);
         assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
     }
 }
@@ -278,7 +293,8 @@ fn guests_and_the_dashboards_address_are_assessed() {
     let reopened = assess(&guests(""), &without_agent);
     assert!(plan_text(&reopened).contains("Any Pod can now change routes"), "{}", plan_text(&reopened));
 
-    let (closed, open) = (render("{}"), render("console: {auth: {open: true}}"));
+    let (closed, open) =
+        (render("acl: {enabled: false}"), render("acl: {enabled: false}\nconsole: {auth: {open: true}}"));
     assert_eq!(worst_severity(&assess(&closed, &open)), Some(Severity::Stop));
     assert!(plan_text(&assess(&open, &closed)).contains("only with `kubectl port-forward`"));
 }

@@ -18,7 +18,7 @@ fn traffic_values(per_second: u32, broker: &str) -> String {
 #[test]
 fn losing_the_agents_cleaner_is_a_loss_in_every_mode() {
     for mode in ["controller", "replicated", "standalone", "dledger"] {
-        let keeping = format!("mode: {mode}\n");
+        let keeping = format!("mode: {mode}\nacl: {{enabled: false}}\n");
         for deleting in [DELETING, "agent: {enabled: false}"].map(|choice| format!("{keeping}{choice}")) {
             let result = assess(&keeping, &deleting);
             let text = plan_text(&result);

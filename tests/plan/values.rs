@@ -114,7 +114,7 @@ fn values_and_their_manifests_get_the_same_plan() {
 
 #[test]
 fn a_cluster_document_is_expanded_among_the_other_objects() {
-    let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
+    let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\nspec: {networkPolicy: {enabled: false}}\n";
     let web = "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80}]}\n";
     let deny =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {podSelector: {}}\n";

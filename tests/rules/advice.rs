@@ -100,7 +100,8 @@ fn the_values_in_explanations_are_valid() {
         let prose: String = text.split("```").step_by(2).collect();
         let fixes = prose.split("Fix").skip(1).map(|rest| rest.split("\n## ").next().unwrap());
         for fix in fixes.flat_map(proposals) {
-            let result = render("values.yaml", "acl: {adminSecret: a}\ntls: {secret: a}", Some(&fix), &[]);
+            let result =
+                render("values.yaml", "acl: {adminSecret: a, sync: create}\ntls: {secret: a}", Some(&fix), &[]);
             let is_invalid = |found: &&Diagnostic| found.severity == Severity::Error && found.code.number <= 13;
             failures
                 .extend(result.diagnostics.iter().filter(is_invalid).map(|found| format!("{page}: {}", found.message)));

@@ -13,6 +13,9 @@ const NODE_PORT_VALUES: &str = "external: {type: nodePort, advertise: name}\nnod
 fn render_ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
     let size = format!("groups: {groups}, replicas: {replicas}, groupPortStride: 40");
     let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.as_str());
+    if mode == Mode::Dledger {
+        values.push_str("acl: {enabled: false}\n");
+    }
     if is_external {
         values.push_str(NODE_PORT_VALUES);
         values.extend((0..replicas).map(|node| format!("- {{name: node{node}, address: 192.168.1.{}}}\n", node + 1)));
@@ -22,7 +25,8 @@ fn render_ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BT
     let named = |object: &rmq::render::Rendered| {
         (format!("{}/{}", object.kind, object.name), port_lines(object.kind, &object.text))
     };
-    objects.iter().map(named).collect()
+    // A Job is immutable, so its name changes with its list of brokers.
+    objects.iter().filter(|object| object.kind != "Job").map(named).collect()
 }
 
 /// Returns the manifest lines that scaling must not change: group and mode labels, Service ports and container ports.

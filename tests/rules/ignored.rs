@@ -13,7 +13,7 @@ fn ineffective_keys_are_reported() {
         (local, &["nodes[0].address"][..]),
         ("nodes: [{name: a}]\nbroker: {antiAffinity: preferred}\n", &["nodes"]),
         (
-            "console: {service: NodePort, auth: {existingSecret: users, open: true, plaintext: true}}\n",
+            "acl: {enabled: false}\nconsole: {service: NodePort, auth: {existingSecret: users, open: true, plaintext: true}}\n",
             &["console.auth.open"],
         ),
         ("metrics: {exporter: {resources: {limits: {memory: 1Gi}}}}\n", &["metrics.exporter"]),

@@ -98,7 +98,7 @@ fn colliding_names_and_mount_paths_are_rejected() {
         (r#"broker.groupOverrides={"0": {"storePath": "/tmp/"}}"#, "broker.groupOverrides.0.storePath"),
         (r#"broker.groupOverrides={"0": {"storePath": "/"}}"#, "broker.groupOverrides.0.storePath"),
         (
-            r#"broker.extraVolumeMounts=[{"name": "tmp", "mountPath": "/run/broker.conf"}]"#,
+            r#"acl.enabled=false,broker.extraVolumeMounts=[{"name": "tmp", "mountPath": "/run/broker.conf"}]"#,
             "broker.extraVolumeMounts[0].mountPath",
         ),
         (

@@ -17,7 +17,7 @@ use crate::flips::mutations;
 
 /// Test values. Each changes a cluster's fault tolerance or triggers a manifest-only lint rule.
 const VALUES_CASES: &[&str] = &[
-    "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
+    "{version: 5.3.3, mode: standalone, acl: {enabled: false}, broker: {config: {aclEnable: true}}}",
     "broker: {configUnchecked: {flushDiskType: SYNC_FLUSH, noSuchKey: 1}, antiAffinity: none}",
     "broker: {config: {haHousekeepingInterval: 60000}}",
     "broker: {coordinator: {election: false}}",
@@ -214,7 +214,7 @@ fn manifest_findings_are_mapped_to_warnings_at_the_causing_value() {
     let patch = "patches:\n- target: {component: console}\n  merge: {metadata: {labels: {team: mq}}}\n- target: {kind: StatefulSet, component: namesrv}\n  merge: {spec: {replicas: 1}}";
     for (values, code, line, path) in [
         (
-            "mode: standalone\nversion: 5.3.3\nbroker:\n  groups: 3\n  config:\n    aclEnable: true",
+            "mode: standalone\nversion: 5.3.3\nbroker:\n  groups: 3\n  config:\n    aclEnable: true\nacl: {enabled: false}",
             703,
             6,
             "broker.config.aclEnable",

@@ -21,11 +21,17 @@ fn rmq_json(arguments: &[&str], stdin: &str) -> Value {
 fn render_stating_unsafe_choices(values: &str) -> Value {
     let arguments = ["render", "-f", "-", "-o", "json"];
     let output = Invocation::new(env!("CARGO_BIN_EXE_rmq"), arguments).stdin(values).run();
-    if output.stderr.contains("set `console.auth.plaintext: true`") {
-        assert!(values.contains("service: NodePort"), "{values}");
-        return rmq_json(&[&arguments[..], &["--set", "console.auth.plaintext=true"]].concat(), values);
+    let mut stated = arguments.to_vec();
+    for (line, flag, causes) in [
+        ("set `console.auth.plaintext: true`", "--set=console.auth.plaintext=true", &["service: NodePort"][..]),
+        ("set `acl.enabled: false`", "--set=acl.enabled=false", &["version: 4.", "mode: dledger", "agent:"]),
+    ] {
+        if output.stderr.contains(line) {
+            assert!(causes.iter().any(|cause| values.contains(cause)), "{values}");
+            stated.push(flag);
+        }
     }
-    serde_json::from_str(&output.success()).unwrap()
+    rmq_json(&stated, values)
 }
 
 fn items(list: &Value) -> &[Value] {

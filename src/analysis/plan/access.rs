@@ -31,8 +31,10 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     for (release, new) in declarations(comparison.new) {
         let Some(old) = old_declarations.get(&release) else {
             // The old users are unknown, or ACL was off. Brokers keep their users while it is off.
+            // `managed` leaves their passwords alone, and is the default of every open cluster that is upgraded.
+            let may_have_users = new.declared.mode != SyncMode::Managed || comparison.old.stores_acl_users();
             for verdict in mode_verdicts(SyncMode::Create, &new.declared) {
-                if comparison.old.has_servers() {
+                if comparison.old.has_servers() && may_have_users {
                     collector.record(&new.object, String::new(), verdict);
                 }
             }

@@ -13,8 +13,8 @@ use super::verdict::{Verdict, harmful, unknown};
 use super::{Effect, Severity};
 use crate::analysis::discovery::{Image, agent};
 use crate::cluster::naming::{
-    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX,
-    IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_ACL_SUFFIX,
+    CONFIG_MAP_V2_SUFFIX, IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
 };
 use crate::cluster::{Role, scripts};
 use crate::diagnostic::msg;
@@ -50,8 +50,9 @@ pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict
         }
     }
     // The name suffix distinguishes the ConfigMaps that go with the agent from those with the legacy scripts.
-    let [old_has_suffix, new_has_suffix] =
-        [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
+    let [old_has_suffix, new_has_suffix] = [&pair.old, &pair.new].map(|resource| {
+        resource.object.identity.name.trim_end_matches(CONFIG_MAP_ACL_SUFFIX).ends_with(CONFIG_MAP_V2_SUFFIX)
+    });
     (pair.is_rendered_by_rmq() && old_has_suffix != new_has_suffix && LEGACY_SCRIPT_NAMES.contains(&file))
         .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
 }

@@ -6,7 +6,8 @@ use super::verdict::{Verdict, harmful, reported_elsewhere_if};
 use super::{Effect, Severity};
 use crate::cluster::Role;
 use crate::cluster::access_control::{
-    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, GUESTS_OPTION, MEMBERS_OPTION, NAME_SERVERS_OPTION,
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKER_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
+    NAME_SERVERS_OPTION,
 };
 use crate::diagnostic::msg;
 
@@ -19,8 +20,8 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     let is_switched = was_closed != is_closed;
     Some(match path {
         ["containers", _, "args", MEMBERS_OPTION] if is_switched => assess_switch(pair, change),
-        // A new cluster name is assessed in the brokers' config.
-        ["containers", _, "args", CLUSTER_OPTION] => Verdict::Covered,
+        // A new cluster name or broker port is assessed in the brokers' config.
+        ["containers", _, "args", CLUSTER_OPTION | FIRST_BROKER_OPTION] => Verdict::Covered,
         ["containers", _, "args", GUESTS_OPTION] if !is_switched => assess_guests(change),
         ["containers", _, "args", GUESTS_OPTION | NAME_SERVERS_OPTION]
         | ["containers", _, "volumeMounts", ADMINISTRATOR_DIR] => reported_elsewhere_if(is_switched),

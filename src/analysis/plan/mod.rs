@@ -34,6 +34,7 @@ mod related;
 mod retention;
 mod rollout;
 mod routing;
+mod secrets_job;
 mod security;
 mod side;
 mod state;

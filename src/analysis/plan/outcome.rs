@@ -13,6 +13,7 @@ use super::{Effect, Severity};
 use crate::analysis::connectivity::BlockedConnection;
 use crate::analysis::survival::{CutOff, Messages, Sending};
 use crate::cluster::Role;
+use crate::cluster::access_control::FIRST_BROKER_OPTION;
 use crate::cluster::reach::{self, Position};
 use crate::diagnostic::{Message, msg};
 
@@ -45,7 +46,12 @@ fn record_on_all_brokers(comparison: &Comparison<'_>, rank: Rank, effect: &Effec
 /// Reports that ACL is enabled or disabled on the brokers, and that a dashboard no longer requires a login.
 fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     if let Some(is_required) = comparison.changed_acl_requirement() {
-        let effect = if is_required {
+        let effect = if is_required && stops_at_lockout_guard(comparison) {
+            let message = msg!("The rollout stops, because ACL would lock out every client of this open cluster");
+            Effect::new(Severity::Stop, message)
+                .help(msg!("To stay open, set `acl.enabled: false`"))
+                .help(msg!("To enable ACL in steps, set `acl.enforce: false` first: see docs/security.md"))
+        } else if is_required {
             Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
                 .help(msg!("Enable ACL in the steps of docs/security.md"))
         } else {
@@ -57,6 +63,12 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         };
         record_on_all_brokers(comparison, Rank::Direct, &effect, collector);
     }
+}
+
+/// Returns true if the new brokers refuse to start (`LockoutGuard.java`), because the old ones have no ACL users.
+fn stops_at_lockout_guard(comparison: &Comparison<'_>) -> bool {
+    let has_guard = comparison.new.objects.iter().any(|object| object.json.contains(FIRST_BROKER_OPTION));
+    has_guard && !comparison.old.stores_acl_users()
 }
 
 fn report_dashboard_access(comparison: &Comparison<'_>, collector: &mut EffectCollector) {

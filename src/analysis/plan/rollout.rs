@@ -131,22 +131,17 @@ impl<'a> Rollout<'a> {
 
 /// Returns true if a broker workload has the configuration of the failover benchmark in docs/measurements.md.
 fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
-    let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
+    let Some(workload) = resource.component(Role::Broker).and(resource.workload()) else { return false };
     let containers = resource.value.pod_spec().items("containers");
     let has_arg = |field: &str, arg: &str| {
         containers.iter().any(|container| container.items(field).iter().any(|item| item == arg))
     };
-    let has_acl = component
-        .config_files_or_templates()
-        .iter()
-        .any(|file| resource.side.inventory.setting(*file, "authenticationEnabled").is_some());
     let analysis = &resource.side.analysis;
     let group = analysis.group_of_pod(workload, &workload.pod_name(0));
-    // The benchmark ran without TLS and ACL, both of which slow down a switchover.
+    // The benchmark ran without TLS, which slows down a switchover.
     analysis.is_measured
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
-        && !has_acl
         && group.is_some_and(|(_, group)| group.quorum == 2)
 }
 

@@ -3,6 +3,7 @@
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::Lookup;
+use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
 use super::{Effect, Severity, agent};
 use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
@@ -62,6 +63,13 @@ fn mounts_provider(workload: &ObjectVersion<'_>) -> bool {
         let path = format!("{}/lib/{ACL_PROVIDER_JAR}", home.and_then(|home| home.text("value")).unwrap_or_default());
         container.items("volumeMounts").iter().any(|mount| *mount.at("mountPath") == path)
     })
+}
+
+impl Side<'_> {
+    /// Returns true if the brokers have a database of ACL users, whether or not they enforce ACL.
+    pub(super) fn stores_acl_users(&self) -> bool {
+        self.objects.iter().any(|object| object.json.contains("authenticationMetadataProvider="))
+    }
 }
 
 impl ObjectPair<'_> {

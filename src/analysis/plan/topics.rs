@@ -40,7 +40,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
     // Skip the leading arguments: `topics` for the agent, or the script text and `topics`.
-    let skipped = if runs_agent(container) { 1 } else { 2 };
+    let skipped = if runs_agent(container, "topics") { 1 } else { 2 };
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
         // Each argument is `topic NAME SETTINGS…` or `group NAME SETTINGS…`.
         let mut fields = line.split(' ').map(str::to_owned);
@@ -52,8 +52,8 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
 }
 
 /// Returns true if the container runs the `topics` command of `rmq`'s Java agent.
-fn runs_agent(container: &Value) -> bool {
-    agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
+pub(super) fn runs_agent(container: &Value, command: &str) -> bool {
+    agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some(command))
 }
 
 /// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or one of its scripts.
@@ -65,7 +65,7 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
         |script: &str| script == scripts::TOPICS || digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
         container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_known_script);
-    (runs_agent(container) || runs_script)
+    (runs_agent(container, "topics") || runs_script)
         && pod
             .items("initContainers")
             .iter()

@@ -10,7 +10,7 @@ use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::redact::{TextKind, hide};
 use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::SourceId;
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::pipeline;
 use crate::sys::live::{Failure, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request};
 
@@ -58,6 +58,9 @@ pub(super) fn read(
         let message = msg!("you may not list {}, so the plan does not consider them", fetched.denied_kinds.join(", "));
         session.emit(Diagnostic::warning(code::CLUSTER_NOT_READ, message).help(access_help(query)).into());
     }
+    if !fetched.missing_secrets.is_empty() {
+        session.emit(waiting_pods(Severity::Warning, &fetched.missing_secrets).into());
+    }
 
     let source = session.sources.add("<kubectl>", fetched.text);
     let lists_claims =
@@ -80,6 +83,12 @@ fn report_label_tracking(session: &Session, objects: Option<SourceId>, name: Opt
     let message = msg!("it is unknown whether Argo CD can delete this cluster's PVCs");
     let help = msg!("check that `kubectl get services,persistentvolumeclaims` works");
     session.emit(Diagnostic::info(code::CLUSTER_NOT_READ, message).help(help).into());
+}
+
+fn waiting_pods(severity: Severity, secrets: &[String]) -> Diagnostic {
+    let message = msg!("Pods wait for a Secret that does not exist: {}", secrets.join(", ").escape_debug());
+    let help = msg!("create it, or read the log of the Job that generates it: see docs/guides/pods.md");
+    Diagnostic::new(severity, code::CLUSTER_NOT_READ, message).help(help)
 }
 
 fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostic {
@@ -108,6 +117,7 @@ fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnost
                 "set `toolbox.enabled: true`, or use any Pod with Java: {}",
                 status_pipeline(request, session, " --namesrv HOST:9876", "POD")
             )),
+        Failure::MissingSecrets(names) => waiting_pods(Severity::Error, names),
         Failure::ToolboxNotRunning(pod) => error(msg!("the toolbox Pod `{}` is not running", pod)).help(msg!(
             "find the cause with `{} describe pod {}`",
             kubectl_command(request, session),

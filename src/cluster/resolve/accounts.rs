@@ -47,7 +47,7 @@ fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<D
     };
     if version < Version::FIRST_WITH_ACL {
         let message =
-            msg!("ACL requires RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, version);
+            msg!("the default ACL needs RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, version);
         let help = "set `acl.enabled: false` to run an open cluster, and restrict it with `networkPolicy`";
         return Some(error("version", message)?.help(help));
     }
@@ -55,8 +55,8 @@ fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<D
         return None;
     }
     if !input.values.agent.enabled {
-        let help = "set `acl.enabled: false` to run an open cluster; or set `acl.adminSecret`, each user's `secret` \
-                    and `acl.sync: create`";
+        let help = "set `acl.enabled: false` to run an open cluster. For ACL without the agent, name every Secret, and \
+                    set `acl.sync` to `create`";
         return Some(error("agent.enabled", msg!("the default ACL needs the agent"))?.help(help));
     }
     let fields = ["config", "configUnchecked"].map(|map| MANUAL_ACL_KEYS.map(|key| format!("broker.{map}.{key}")));

@@ -1,7 +1,7 @@
 //! Resolves and validates `networkPolicy.clients` and `namesrv.guests`.
 
 use super::ResolveInput;
-use crate::cluster::{Cluster, Fact};
+use crate::cluster::Fact;
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::k8s::cidr::Cidr;
 use crate::values::AllowedClient;
@@ -12,10 +12,16 @@ const FIELD: &str = "networkPolicy.clients";
 /// Every broker group's policy repeats the list, and one object must stay below Kubernetes' size limit.
 const MAX_CLIENTS: usize = 256;
 
-/// Returns the client list; `None` if the NetworkPolicies allow every source, or are disabled.
-pub(super) fn allowed_clients(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Fact<Vec<AllowedClient>>> {
+/// Returns `networkPolicy.enabled`, which a client list implies.
+pub(super) fn stated_policies(input: &ResolveInput<'_>) -> Option<bool> {
     let policy = &input.values.network_policy;
-    (cluster.has_network_policies() && !policy.clients.is_empty())
+    policy.enabled.or((!policy.clients.is_empty()).then_some(true))
+}
+
+/// Returns the client list; `None` if the NetworkPolicies allow every source, or are disabled.
+pub(super) fn allowed_clients(input: &ResolveInput<'_>) -> Option<Fact<Vec<AllowedClient>>> {
+    let policy = &input.values.network_policy;
+    (policy.enabled != Some(false) && !policy.clients.is_empty())
         .then(|| input.multiline_fact(FIELD, policy.clients.clone()))
 }
 
@@ -26,7 +32,7 @@ pub(super) fn guests(input: &ResolveInput<'_>) -> Vec<String> {
 }
 
 /// Reports entries that Kubernetes would reject, or that would not select what they appear to.
-pub(super) fn check_clients(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+pub(super) fn check_clients(input: &ResolveInput<'_>, diagnostics: &mut Diagnostics) {
     let policy = &input.values.network_policy;
     let list = input.multiline_fact(FIELD, ());
     if policy.clients.len() > MAX_CLIENTS {
@@ -34,7 +40,7 @@ pub(super) fn check_clients(input: &ResolveInput<'_>, cluster: &Cluster, diagnos
         let help = "select several namespaces in one entry with `namespaceLabels`";
         return diagnostics.push(list.error(code::INVALID_VALUE, message).help(help));
     }
-    if !cluster.has_network_policies() {
+    if policy.enabled == Some(false) {
         if !policy.clients.is_empty() {
             let message = "`networkPolicy.clients` is ignored: every source can connect";
             diagnostics.push(list.warning(code::IGNORED_KEY, message).help("set `networkPolicy.enabled: true`"));

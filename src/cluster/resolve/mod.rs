@@ -171,7 +171,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         acl: accounts::acl(&input, &release.name, *version, &mut diagnostics),
         tls: tls::tls(&input, &release, &mut diagnostics),
         has_fixed_ids: input.values.pod_security.fixed_ids,
-        network_policies: input.values.network_policy.enabled,
+        network_policies: clients::stated_policies(&input),
         logs: components::logs(&input),
         console: components::console(&input, &version),
         metrics: components::metrics(&input, &version),
@@ -195,7 +195,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     storage::check(&input, &cluster, &mut diagnostics);
     check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check_acl_users(&input, &cluster, &mut diagnostics);
-    clients::check_clients(&input, &cluster, &mut diagnostics);
+    clients::check_clients(&input, &mut diagnostics);
     topics::check_topics_and_groups(&input, &cluster, &mut diagnostics);
     reserved::check_reserved_names(&input, &cluster, &mut diagnostics);
     unused::check_unused_keys(&input, &cluster, &mut diagnostics);
@@ -231,7 +231,7 @@ fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         proxy_ingress: has_ingress.then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
         coordinator_resources: coordinator.into(),
         init_resources: init.into(),
-        clients: clients::allowed_clients(input, cluster),
+        clients: clients::allowed_clients(input),
         guests: clients::guests(input),
         acl_sync: accounts::acl_sync(input, cluster),
         secrets_job: accounts::secrets_job(input, cluster),

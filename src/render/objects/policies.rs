@@ -35,7 +35,7 @@ type AllowedPorts = Vec<(u32, IngressPeer)>;
 type Policy = (Component, String, AllowedPorts);
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    if !cluster.has_network_policies() {
+    if !cluster.has_network_policy(Role::Broker) {
         return Ok(());
     }
     // NetworkPolicies do not apply to Pods on the host network.

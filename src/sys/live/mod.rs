@@ -67,12 +67,14 @@ impl Request {
 pub type Response = Result<Fetched, Failure>;
 
 /// The data that kubectl returned.
-#[derive(Debug, Deserialize, Serialize)]
+#[derive(Debug, Default, Deserialize, Serialize)]
 pub struct Fetched {
     /// A snapshot, or multi-document YAML.
     pub text: String,
     /// The kinds that the user may not list.
     pub(crate) denied_kinds: Vec<String>,
+    /// The Secrets for which Pods of the cluster wait.
+    pub(crate) missing_secrets: Vec<String>,
 }
 
 /// Why a request failed.
@@ -98,4 +100,6 @@ pub enum Failure {
     NoToolbox(String),
     /// The named toolbox Pod is not running.
     ToolboxNotRunning(String),
+    /// No toolbox runs, and Pods of the cluster wait for these Secrets.
+    MissingSecrets(Vec<String>),
 }

@@ -1,6 +1,6 @@
 //! The kubectl calls of each query.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -23,9 +23,14 @@ pub fn fetch(request: &Request, collector: fn() -> String) -> Response {
     match request.query {
         Query::Objects => fetch_objects(request),
         Query::Snapshot => {
-            let pod = format!("pod/{}", find_toolbox(request)?);
+            let (cluster, pods) = find_pods(request)?;
+            let missing_secrets = find_missing_secrets(request, &pods);
+            let pod = match find_toolbox(cluster, &pods) {
+                Err(_) if !missing_secrets.is_empty() => return Err(Failure::MissingSecrets(missing_secrets)),
+                toolbox => format!("pod/{}", toolbox?),
+            };
             let text = kubectl::run(request, "exec", &["-i", &pod, "-c", "toolbox", "--", "sh"], collector())?;
-            Ok(Fetched { text, denied_kinds: Vec::new() })
+            Ok(Fetched { text, missing_secrets, ..Fetched::default() })
         }
     }
 }
@@ -36,11 +41,11 @@ pub fn fetch_claims(request: &Request, response: &Response) -> Option<Response> 
         return None;
     }
     let list = get_yaml(request, "services,persistentvolumeclaims", Some(ROCKETMQ_SELECTOR));
-    Some(list.map(|text| Fetched { text, denied_kinds: Vec::new() }))
+    Some(list.map(|text| Fetched { text, ..Fetched::default() }))
 }
 
 fn fetch_objects(request: &Request) -> Response {
-    let mut fetched = Fetched { text: String::new(), denied_kinds: Vec::new() };
+    let mut fetched = Fetched::default();
     for (kinds, selector) in [(REQUIRED_KINDS, None)].into_iter().chain(OPTIONAL_KINDS) {
         fetch_kinds(request, kinds, selector, &mut fetched)?;
     }
@@ -76,10 +81,10 @@ fn get_yaml(request: &Request, kinds: &str, selector: Option<&str>) -> Result<St
     Ok(list)
 }
 
-/// Returns the name of a running toolbox Pod of the requested cluster.
+/// Returns the name and the Pods of the requested cluster.
 ///
 /// It lists all RocketMQ Pods, so that a cluster without a toolbox is not mistaken for another in the same namespace.
-fn find_toolbox(request: &Request) -> Result<String, Failure> {
+fn find_pods(request: &Request) -> Result<(String, Vec<Value>), Failure> {
     let json = kubectl::run(request, "get", &["pods", ROCKETMQ_SELECTOR, "-o", "json"], String::new())?;
     let list: Value =
         serde_json::from_str(&json).map_err(|error| Failure::Failed("get".to_owned(), format!("JSON: {error}")))?;
@@ -99,7 +104,42 @@ fn find_toolbox(request: &Request) -> Result<String, Failure> {
     let Some((cluster, pods)) = selected else {
         return Err(Failure::NoSingleCluster(pods_by_cluster.into_keys().map(str::to_owned).collect()));
     };
-    let mut failure = Failure::NoToolbox((*cluster).to_owned());
+    Ok(((*cluster).to_owned(), pods.iter().copied().cloned().collect()))
+}
+
+/// Returns the Secrets that the kubelet reports as missing for Pods that it has not started. The events are optional.
+fn find_missing_secrets(request: &Request, pods: &[Value]) -> Vec<String> {
+    let waiting: Vec<&Value> = pods.iter().filter(|pod| waits_for_volumes(pod)).collect();
+    if waiting.is_empty() {
+        return Vec::new();
+    }
+    let args = ["events", "--field-selector=reason=FailedMount", "-o", "json"];
+    let json = kubectl::run(request, "get", &args, String::new()).unwrap_or_default();
+    let events: Value = serde_json::from_str(&json).unwrap_or_default();
+    let mut names = BTreeSet::new();
+    for event in events["items"].as_array().into_iter().flatten() {
+        if waiting.iter().any(|pod| pod["metadata"]["uid"] == event["involvedObject"]["uid"]) {
+            let parts = event["message"].as_str().unwrap_or_default().split("secret \"").skip(1);
+            names.extend(parts.filter_map(|part| Some(part.split_once("\" not found")?.0.to_owned())));
+        }
+    }
+    names.into_iter().collect()
+}
+
+/// The kubelet mounts the volumes before it creates the Pod's sandbox.
+fn waits_for_volumes(pod: &Value) -> bool {
+    let status = &pod["status"];
+    let has_sandbox = status["conditions"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .any(|condition| condition["type"] == "PodReadyToStartContainers" && condition["status"] == "True");
+    status["phase"] == "Pending" && pod["spec"]["nodeName"].is_string() && !has_sandbox
+}
+
+/// Returns the name of a running toolbox Pod.
+fn find_toolbox(cluster: String, pods: &[Value]) -> Result<String, Failure> {
+    let mut failure = Failure::NoToolbox(cluster);
     for pod in pods.iter().filter(|pod| pod["metadata"]["labels"]["app.kubernetes.io/component"] == "toolbox") {
         let name = pod["metadata"]["name"].as_str().unwrap_or_default().to_owned();
         if pod["status"]["phase"] == "Running" && pod["metadata"]["deletionTimestamp"].is_null() {

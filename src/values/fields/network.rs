@@ -73,10 +73,10 @@ section! {
     /// The `NetworkPolicy` settings.
     NetworkPolicy;
     "enabled" enabled: Option<bool> = Kind::OptionalSwitch,
-        "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. If unset, only \
-         the servers that enforce ACL get them. Requires a network plugin that enforces them. With `hostNetwork`, \
+        "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. If unset, and \
+         `clients` is empty, only the servers that enforce ACL get them. Requires a network plugin that enforces them. With `hostNetwork`, \
          broker and controller ports remain open.",
-        "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。未设置时，只为强制执行 ACL 的服务端创建。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
+        "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。未设置且 `clients` 为空时，只为强制执行 ACL 的服务端创建。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
     "clients" clients: Vec<AllowedClient> = Kind::Rows(&[AllowedClient::FIELDS]),
         "The clients that may connect to name servers, brokers and proxies. The cluster's own Pods always may. If \
          empty, every source may connect. See docs/security.md.",

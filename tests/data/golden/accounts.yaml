@@ -177,6 +177,7 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
@@ -227,6 +228,7 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -500,6 +502,7 @@ spec:
         app.kubernetes.io/component: controller
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: e22b0878ba302fe35432f818cd03f3f5
     spec:
@@ -546,6 +549,7 @@ spec:
         - "-Dtls.enable=true"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -752,7 +756,7 @@ binaryData:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-broker-config-controller-v2
+  name: rocketmq-broker-config-controller-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: broker
@@ -1055,6 +1059,7 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: controller
       annotations:
@@ -1188,6 +1193,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1354,7 +1360,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-broker-config-controller-v2
+          name: rocketmq-broker-config-controller-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
@@ -1428,7 +1434,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-proxy-config-v2
+  name: rocketmq-proxy-config-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: proxy
@@ -1574,6 +1580,7 @@ spec:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: e25181a80faa3bbccb5f3e945421f74d
     spec:
@@ -1703,6 +1710,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
         - "-XX:ActiveProcessorCount=4"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1793,7 +1801,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-proxy-config-v2
+          name: rocketmq-proxy-config-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
@@ -2802,6 +2810,7 @@ spec:
       app.kubernetes.io/component: namesrv
       app.kubernetes.io/instance: rocketmq
       app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
   policyTypes:
   - Ingress
   ingress:
@@ -2829,6 +2838,7 @@ spec:
       app.kubernetes.io/component: controller
       app.kubernetes.io/instance: rocketmq
       app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
   policyTypes:
   - Ingress
   ingress:
@@ -2878,6 +2888,7 @@ spec:
       app.kubernetes.io/component: broker
       app.kubernetes.io/instance: rocketmq
       app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
       rmq.dev/group: "0"
   policyTypes:
   - Ingress
@@ -2931,6 +2942,7 @@ spec:
       app.kubernetes.io/component: proxy
       app.kubernetes.io/instance: rocketmq
       app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
   policyTypes:
   - Ingress
   ingress:
@@ -2945,55 +2957,3 @@ spec:
     ports:
     - port: 5557
       protocol: TCP
----
-# Source: rmq/templates/network-policy.yaml.j2
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: rocketmq-console
-  namespace: default
-  labels:
-    app.kubernetes.io/component: console
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: console
-      app.kubernetes.io/instance: rocketmq
-      app.kubernetes.io/name: rocketmq
-  policyTypes:
-  - Ingress
-  ingress:
-  - from:
-    - namespaceSelector: {}
-    ports:
-    - port: 8082
-      protocol: TCP
----
-# Source: rmq/templates/network-policy.yaml.j2
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: rocketmq-toolbox
-  namespace: default
-  labels:
-    app.kubernetes.io/component: toolbox
-    app.kubernetes.io/instance: rocketmq
-    app.kubernetes.io/managed-by: rmq
-    app.kubernetes.io/name: rocketmq
-    app.kubernetes.io/version: "5.5.0"
-  annotations:
-    argocd.argoproj.io/sync-wave: "3"
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: toolbox
-      app.kubernetes.io/instance: rocketmq
-      app.kubernetes.io/name: rocketmq
-  policyTypes:
-  - Ingress

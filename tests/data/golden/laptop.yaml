@@ -12,6 +12,25 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 automountServiceAccountToken: false
 ---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-members
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -122,6 +141,7 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
@@ -165,6 +185,9 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
+        - "-Drmq.cluster=DefaultCluster"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -222,6 +245,9 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -239,6 +265,10 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -401,6 +431,7 @@ spec:
         app.kubernetes.io/component: controller
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: "5ec4b7a215a429a5fd4c7c64814d616f"
     spec:
@@ -433,9 +464,11 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - dev.rmq.agent.Launcher
         - org.apache.rocketmq.controller.ControllerStartup
         - "-c"
         - "/etc/rocketmq/$(POD_NAME).conf"
@@ -516,6 +549,9 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -529,6 +565,10 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -596,11 +636,188 @@ binaryData:
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
+# Source: rmq/templates/acl-provider.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-acl.jar: ""
+---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/secrets-role.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - secrets
+  verbs:
+  - create
+---
+# Source: rmq/templates/secrets-role-binding.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: rocketmq-secrets
+subjects:
+- kind: ServiceAccount
+  name: rocketmq-secrets
+  namespace: default
+---
+# Source: rmq/templates/secrets-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-secrets-57d919
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secrets
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq-secrets
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: secrets
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - secrets
+        - "user app rocketmq-user-app"
+        - "administrator admin rocketmq-admin"
+        env:
+        - name: TZ
+          value: UTC
+        - name: RELEASE
+          value: rocketmq
+        - name: CLUSTER_DOMAIN
+          value: cluster.local
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-broker-config-controller-v2
+  name: rocketmq-broker-config-controller-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: broker
@@ -627,6 +844,12 @@ data:
     allAckInSyncStateSet=true
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -645,6 +868,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -675,6 +899,12 @@ data:
     allAckInSyncStateSet=true
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -693,6 +923,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -723,6 +954,12 @@ data:
     allAckInSyncStateSet=true
     minInSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -741,6 +978,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -783,11 +1021,15 @@ data:
       <logger name="RocketmqRemoting" level="WARN"/>
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
       </root>
     </configuration>
+  users.yml: |
+    accounts:
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -875,11 +1117,12 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: cbcba72780028d653729ba4a4eac8132
+        rmq.dev/config-checksum: e9883c5fc244f120527a9926afbc0016
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -893,6 +1136,86 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -911,12 +1234,16 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-Drmq.acl.firstGroup=rocketmq-broker"
+        - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
         - "-c"
-        - "/etc/rocketmq/$(POD_NAME).conf"
+        - "/run/rocketmq/$(POD_NAME).conf"
         env:
         - name: TZ
           value: UTC
@@ -992,11 +1319,6 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: $(POD_NAME).conf
-          readOnly: true
 
         - name: store
           mountPath: /home/rocketmq/store
@@ -1004,8 +1326,15 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
           readOnly: true
       - name: coordinator
         image: apache/rocketmq:5.5.0
@@ -1048,14 +1377,13 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: "$(POD_NAME).conf"
-          readOnly: true
         - name: store
           mountPath: /home/rocketmq/store
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
@@ -1069,16 +1397,33 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-broker-config-controller-v2
+          name: rocketmq-broker-config-controller-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1239,6 +1584,83 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -1281,6 +1703,10 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /home/rocketmq/rocketmq-5.5.0/conf/tools.yml
+          subPath: tools.yml
+          readOnly: true
         - name: rmq-scripts
           mountPath: /home/rocketmq/rocketmq-5.5.0/bin/smoke-test
           subPath: smoke-test
@@ -1292,6 +1718,391 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       - name: rmq-scripts
         configMap:
           name: rocketmq-toolbox
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  users: |
+    sync managed
+    user app rocketmq-user-app Group:*=Pub,Sub Topic:*=Pub,Sub
+---
+# Source: rmq/templates/acl-sync-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  # The old Pod must stop even if the new one is unready. Otherwise it would keep restoring the old users.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: acl-sync
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: acl-sync
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "766e0cfdab310ae1ed1cbc9413f90903"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: acl-sync
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - acl-sync
+        env:
+        - name: TZ
+          value: UTC
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - acl-sync
+          periodSeconds: 5
+          timeoutSeconds: 10
+          failureThreshold: 1
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: users
+          mountPath: /etc/acl-sync
+          readOnly: true
+        - name: passwords
+          mountPath: /run/passwords
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: users
+        configMap:
+          name: rocketmq-acl-sync
+      - name: passwords
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: password
+                path: rocketmq-user-app/password
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: ADMIN/username
+              - key: password
+                path: ADMIN/password
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+  policyTypes:
+  - Ingress
+  ingress:
+  - ports:
+    - port: 9876
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+  policyTypes:
+  - Ingress
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: controller
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: toolbox
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+    ports:
+    - port: 9878
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+      rmq.dev/group: "0"
+  policyTypes:
+  - Ingress
+  ingress:
+  - ports:
+    - port: 10911
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10909
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10912
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP

@@ -141,6 +141,7 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
@@ -203,6 +204,7 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -487,6 +489,7 @@ spec:
         app.kubernetes.io/component: controller
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: e22b0878ba302fe35432f818cd03f3f5
     spec:
@@ -545,6 +548,7 @@ spec:
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -758,11 +762,178 @@ binaryData:
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-acl.jar: ""
 ---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/secrets-role.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - secrets
+  verbs:
+  - create
+---
+# Source: rmq/templates/secrets-role-binding.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: rocketmq-secrets
+subjects:
+- kind: ServiceAccount
+  name: rocketmq-secrets
+  namespace: default
+---
+# Source: rmq/templates/secrets-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-secrets-7c7630
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secrets
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq-secrets
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: secrets
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - secrets
+        - "user orders rocketmq-user-orders"
+        - "administrator admin rocketmq-admin"
+        env:
+        - name: TZ
+          value: UTC
+        - name: RELEASE
+          value: rocketmq
+        - name: CLUSTER_DOMAIN
+          value: cluster.local
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - name: TLS
+          value: required
+        - name: RMQ_TLS_CA
+          value: /run/tls-ca/ca.crt
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+          limits:
+            memory: 384Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: ca-for-tls-verify
+          mountPath: /run/tls-ca
+          readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: ca-for-tls-verify
+        secret:
+          secretName: rocketmq-tls
+          items:
+          - key: ca.crt
+            path: ca.crt
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-broker-config-controller-v2
+  name: rocketmq-broker-config-controller-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: broker
@@ -1065,6 +1236,7 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: controller
       annotations:
@@ -1211,6 +1383,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1387,7 +1560,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-broker-config-controller-v2
+          name: rocketmq-broker-config-controller-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
@@ -1467,7 +1640,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-proxy-config-v2
+  name: rocketmq-proxy-config-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: proxy
@@ -1611,6 +1784,7 @@ spec:
         app.kubernetes.io/component: proxy
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: ad061e9c85f76a142b743331fb3dc00a
     spec:
@@ -1755,6 +1929,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
         - "-XX:ActiveProcessorCount=4"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1852,7 +2027,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-proxy-config-v2
+          name: rocketmq-proxy-config-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
@@ -2744,7 +2919,7 @@ metadata:
 data:
   users: |
     sync prune
-    user orders orders-account Group:orders-readers=Sub Topic:orders=Pub,Sub
+    user orders rocketmq-user-orders Group:orders-readers=Sub Topic:orders=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -2780,7 +2955,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "7a0c32683ded555e416de214bbb5f4ed"
+        rmq.dev/config-checksum: "9aefa92a04ccea05224a52bed8fdb41d"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -2954,11 +3129,11 @@ spec:
         projected:
           sources:
           - secret:
-              name: orders-account
+              name: rocketmq-user-orders
               optional: true
               items:
               - key: password
-                path: orders-account/password
+                path: rocketmq-user-orders/password
           - secret:
               name: rocketmq-admin
               optional: true

@@ -12,6 +12,25 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 automountServiceAccountToken: false
 ---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-members
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -120,6 +139,7 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
       annotations:
         rmq.dev/config-checksum: f31be0e18b8c0d5ecf1817a1fd5811a1
     spec:
@@ -163,6 +183,10 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
+        - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
+        - "-Drmq.cluster=DefaultCluster"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -220,6 +244,9 @@ spec:
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
       volumes:
       - name: config
         configMap:
@@ -237,6 +264,10 @@ spec:
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -287,11 +318,188 @@ binaryData:
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
 ---
+# Source: rmq/templates/acl-provider.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  # The rmq ACL provider: it makes brokers and proxies deny the requests that RocketMQ leaves unchecked.
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-acl.jar: ""
+---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/secrets-role.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - secrets
+  verbs:
+  - create
+---
+# Source: rmq/templates/secrets-role-binding.yaml.j2
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: rocketmq-secrets
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: rocketmq-secrets
+subjects:
+- kind: ServiceAccount
+  name: rocketmq-secrets
+  namespace: default
+---
+# Source: rmq/templates/secrets-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-secrets-57d919
+  namespace: default
+  labels:
+    app.kubernetes.io/component: secrets
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secrets
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq-secrets
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: secrets
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - secrets
+        - "user app rocketmq-user-app"
+        - "administrator admin rocketmq-admin"
+        env:
+        - name: TZ
+          value: UTC
+        - name: RELEASE
+          value: rocketmq
+        - name: CLUSTER_DOMAIN
+          value: cluster.local
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-administrator
+          mountPath: /run/rmq-administrator
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+      - name: rmq-administrator
+        secret:
+          secretName: rocketmq-admin
+          optional: true
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-broker-config-replicated-v2
+  name: rocketmq-broker-config-replicated-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: broker
@@ -315,6 +523,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -328,6 +542,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -353,6 +568,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -366,6 +587,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -391,6 +613,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -404,6 +632,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -444,11 +673,15 @@ data:
       <logger name="RocketmqRemoting" level="WARN"/>
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
       </root>
     </configuration>
+  users.yml: |
+    accounts:
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -536,11 +769,12 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "0cd5a177800fe595d5511e0d668a0652"
+        rmq.dev/config-checksum: c7be0939b082541157da9768ca23db2d
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -564,6 +798,86 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "0"
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -582,12 +896,16 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-Drmq.acl.firstGroup=rocketmq-broker"
+        - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
         - "-c"
-        - "/etc/rocketmq/$(POD_NAME).conf"
+        - "/run/rocketmq/$(POD_NAME).conf"
         env:
         - name: TZ
           value: UTC
@@ -656,11 +974,6 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: $(POD_NAME).conf
-          readOnly: true
 
         - name: store
           mountPath: /home/rocketmq/store
@@ -668,8 +981,15 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
           readOnly: true
       - name: coordinator
         image: apache/rocketmq:5.5.0
@@ -712,14 +1032,13 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: "$(POD_NAME).conf"
-          readOnly: true
         - name: store
           mountPath: /home/rocketmq/store
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
@@ -733,16 +1052,33 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-broker-config-replicated-v2
+          name: rocketmq-broker-config-replicated-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -787,7 +1123,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rocketmq-broker-g1-config-replicated-v2
+  name: rocketmq-broker-g1-config-replicated-v2-acl
   namespace: default
   labels:
     app.kubernetes.io/component: broker
@@ -811,6 +1147,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -824,6 +1166,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -849,6 +1192,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -862,6 +1211,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -887,6 +1237,12 @@ data:
     haListenPort=10912
     inSyncReplicas=2
     storePathRootDir=/home/rocketmq/store
+    authenticationEnabled=true
+    authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider
+    authorizationEnabled=true
+    authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
+    authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
+    authorizationWhitelist=29,30,31
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -900,6 +1256,7 @@ data:
     metricsExporterType=PROM
     metricsPromExporterHost=0.0.0.0
     metricsPromExporterPort=5557
+    migrateAuthFromV1Enabled=true
     processReplyMessageThreadPoolNums=24
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
@@ -940,11 +1297,15 @@ data:
       <logger name="RocketmqRemoting" level="WARN"/>
       <logger name="RocketmqTraffic" level="WARN"/>
       <logger name="RocketmqWaterMark" level="WARN"/>
+      <!-- Denied requests are logged at every level. -->
+      <logger name="RocketmqAuthAudit" level="INFO"/>
       <root level="INFO">
         <appender-ref ref="file"/>
         <appender-ref ref="stdout"/>
       </root>
     </configuration>
+  users.yml: |
+    accounts:
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1032,11 +1393,12 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/acl: enforced
         rmq.dev/group: "1"
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: bc3a58b78e019dda6489929e3486abc6
+        rmq.dev/config-checksum: d52f44082053ce3e712cb71366c5e770
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1060,6 +1422,86 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "1"
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1078,12 +1520,16 @@ spec:
         - "-Duser.timezone=UTC"
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
+        - "-Drmq.acl.firstGroup=rocketmq-broker"
+        - "-Drmq.members=rocketmq-broker-g1-headless.default.svc.cluster.local"
+        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
         - "-c"
-        - "/etc/rocketmq/$(POD_NAME).conf"
+        - "/run/rocketmq/$(POD_NAME).conf"
         env:
         - name: TZ
           value: UTC
@@ -1152,11 +1598,6 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: $(POD_NAME).conf
-          readOnly: true
 
         - name: store
           mountPath: /home/rocketmq/store
@@ -1164,8 +1605,15 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
+          readOnly: true
+        - name: rmq-acl
+          mountPath: /home/rocketmq/rocketmq-5.5.0/lib/rmq-acl.jar
+          subPath: rmq-acl.jar
           readOnly: true
       - name: coordinator
         image: apache/rocketmq:5.5.0
@@ -1208,14 +1656,13 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        - name: config
-          mountPath: /run/broker.conf
-          subPathExpr: "$(POD_NAME).conf"
-          readOnly: true
         - name: store
           mountPath: /home/rocketmq/store
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
           readOnly: true
@@ -1229,16 +1676,33 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rocketmq-broker-g1-config-replicated-v2
+          name: rocketmq-broker-g1-config-replicated-v2-acl
       - name: logs
         emptyDir:
           sizeLimit: 2Gi
       - name: tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+      - name: rmq-acl
+        configMap:
+          name: rocketmq-acl-0000000000
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1337,6 +1801,11 @@ data:
         <appender-ref ref="stdout"/>
       </root>
     </configuration>
+  role-permission.yml: |
+    rolePerms:
+      Normal: []
+  users.properties: |
+    # Only ACL users can log in.
 ---
 # Source: rmq/templates/console-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1366,7 +1835,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "6b8c6c17645a1c830aef0748f8503177"
+        rmq.dev/config-checksum: "1eb0a487415332289e975e084fbde9b9"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1399,7 +1868,7 @@ spec:
         - name: TZ
           value: UTC
         - name: JAVA_TOOL_OPTIONS
-          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml"
+          value: "-Duser.home=/tmp -Duser.timezone=UTC -Xmx1024m -XX:+ExitOnOutOfMemoryError -Drocketmq.client.logUseSlf4j=true -Drmq.logback.configurationFile=/etc/rmq-config/logback.xml -Dlogging.level.org.apache.rocketmq.dashboard.task.CollectTaskRunnble=ERROR"
         - name: SERVER_PORT
           value: "8082"
         - name: NAMESRV_ADDR
@@ -1415,45 +1884,40 @@ spec:
         - name: ROCKETMQ_CONFIG_DATAPATH
           value: /tmp/rocketmq-console/data
         - name: ROCKETMQ_CONFIG_LOGINREQUIRED
-          value: "false"
+          value: "true"
+        - name: ROCKETMQ_CONFIG_AUTHMODE
+          value: acl
+        - name: ROCKETMQ_CONFIG_ACCESSKEY
+          valueFrom:
+            secretKeyRef:
+              name: rocketmq-admin
+              key: username
+        - name: ROCKETMQ_CONFIG_SECRETKEY
+          valueFrom:
+            secretKeyRef:
+              name: rocketmq-admin
+              key: password
         - name: LOGGING_CONFIG
           value: /etc/rmq-config/logback.xml
-        - name: SERVER_ADDRESS
-          value: "127.0.0.1"
         ports:
         - name: http
           containerPort: 8082
           protocol: TCP
         startupProbe:
-          exec:
-            command:
-            - grep
-            - "-qs"
-            - ":1F92 0*:0000 0A"
-            - /proc/net/tcp
-            - /proc/net/tcp6
+          tcpSocket:
+            port: 8082
           periodSeconds: 5
           timeoutSeconds: 5
           failureThreshold: 60
         livenessProbe:
-          exec:
-            command:
-            - grep
-            - "-qs"
-            - ":1F92 0*:0000 0A"
-            - /proc/net/tcp
-            - /proc/net/tcp6
+          tcpSocket:
+            port: 8082
           periodSeconds: 30
           timeoutSeconds: 10
           failureThreshold: 5
         readinessProbe:
-          exec:
-            command:
-            - grep
-            - "-qs"
-            - ":1F92 0*:0000 0A"
-            - /proc/net/tcp
-            - /proc/net/tcp6
+          tcpSocket:
+            port: 8082
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 3
@@ -1475,6 +1939,14 @@ spec:
         - name: rmq-config
           mountPath: /etc/rmq-config
           readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/role-permission.yml
+          subPath: role-permission.yml
+          readOnly: true
+        - name: rmq-config
+          mountPath: /tmp/rocketmq-console/data/users.properties
+          subPath: users.properties
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -1488,6 +1960,10 @@ spec:
           items:
           - key: logback.xml
             path: logback.xml
+          - key: role-permission.yml
+            path: role-permission.yml
+          - key: users.properties
+            path: users.properties
 ---
 # Source: rmq/templates/metrics-service.yaml.j2
 apiVersion: v1
@@ -1611,6 +2087,83 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -1653,9 +2206,17 @@ spec:
           mountPath: /home/rocketmq/logs
         - name: tmp
           mountPath: /tmp
+        - name: credentials
+          mountPath: /home/rocketmq/rocketmq-5.5.0/conf/tools.yml
+          subPath: tools.yml
+          readOnly: true
         - name: rmq-scripts
           mountPath: /home/rocketmq/rocketmq-5.5.0/bin/broker-groups
           subPath: broker-groups
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq/account
+          subPath: account
           readOnly: true
         - name: rmq-agent
           mountPath: /opt/rmq-agent
@@ -1671,9 +2232,400 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
       - name: rmq-scripts
         configMap:
           name: rocketmq-toolbox
       - name: rmq-agent
         configMap:
           name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  users: |
+    sync managed
+    user app rocketmq-user-app Group:*=Pub,Sub Topic:*=Pub,Sub
+---
+# Source: rmq/templates/acl-sync-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-acl-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: acl-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "4"
+spec:
+  replicas: 1
+  # The old Pod must stop even if the new one is unready. Otherwise it would keep restoring the old users.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: acl-sync
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: acl-sync
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "766e0cfdab310ae1ed1cbc9413f90903"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: acl-sync
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - acl-sync
+        env:
+        - name: TZ
+          value: UTC
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:10911=rocketmq-broker rocketmq-broker-g1-0.rocketmq-broker-g1-headless.default.svc.cluster.local:10911=rocketmq-broker-g1 rocketmq-broker-g1-1.rocketmq-broker-g1-headless.default.svc.cluster.local:10911=rocketmq-broker-g1 rocketmq-broker-g1-2.rocketmq-broker-g1-headless.default.svc.cluster.local:10911=rocketmq-broker-g1"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - acl-sync
+          periodSeconds: 5
+          timeoutSeconds: 10
+          failureThreshold: 1
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: users
+          mountPath: /etc/acl-sync
+          readOnly: true
+        - name: passwords
+          mountPath: /run/passwords
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: users
+        configMap:
+          name: rocketmq-acl-sync
+      - name: passwords
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: password
+                path: rocketmq-user-app/password
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: ADMIN/username
+              - key: password
+                path: ADMIN/password
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+  policyTypes:
+  - Ingress
+  ingress:
+  - ports:
+    - port: 9876
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+      rmq.dev/group: "0"
+  policyTypes:
+  - Ingress
+  ingress:
+  - ports:
+    - port: 10911
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10909
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "0"
+    ports:
+    - port: 10912
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP
+---
+# Source: rmq/templates/network-policy.yaml.j2
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rocketmq-broker-g1
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "1"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/acl: enforced
+      rmq.dev/group: "1"
+  policyTypes:
+  - Ingress
+  ingress:
+  - ports:
+    - port: 10911
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "1"
+    ports:
+    - port: 10909
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: broker
+          app.kubernetes.io/instance: rocketmq
+          app.kubernetes.io/name: rocketmq
+          rmq.dev/group: "1"
+    ports:
+    - port: 10912
+      protocol: TCP
+  - from:
+    - namespaceSelector: {}
+    ports:
+    - port: 5557
+      protocol: TCP

@@ -1,2 +1,4 @@
+acl:
+  enabled: false
 console:
   service: NodePort

@@ -1,6 +1,8 @@
 # Two groups on three nodes, open to clients outside, with every part switched on.
 mode: dledger
 version: 4.9.7
+acl:
+  enabled: false
 nodes:
 - name: node1
   address: 192.168.1.176

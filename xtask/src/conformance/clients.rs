@@ -17,17 +17,17 @@ pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 10] = [
     ("host-network", "-f examples/host-network.yaml --set broker.groups=2", &["java"]),
     (
         "three-nodes-controller",
-        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=controller",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,acl=null,mode=controller",
         REMOTING_LANGUAGES,
     ),
     (
         "three-nodes-replicated",
-        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=replicated",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,acl=null,mode=replicated",
         REMOTING_LANGUAGES,
     ),
     (
         "three-nodes-standalone",
-        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=standalone",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,acl=null,mode=standalone",
         REMOTING_LANGUAGES,
     ),
 ];

@@ -41,7 +41,7 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             code: code::PRODUCTION_WITHOUT_ACL,
             field: if has_acl { "acl.enforce" } else { "acl.enabled" },
             problem: "brokers enforce no ACL: any client can read, write and delete messages",
-            fix: "set `acl.enabled: true`, without `acl.enforce: false`; see docs/security.md",
+            fix: "remove `acl.enabled: false` and `acl.enforce: false`; see docs/security.md",
         },
         Item {
             is_met: !has_acl || cluster.acl_sync().is_some_and(|sync| sync.mode >= SyncMode::Managed),
@@ -62,7 +62,7 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             code: code::PRODUCTION_WITHOUT_CLIENT_LIST,
             field: "networkPolicy.clients",
             problem: "every Pod can reach the name servers, which list all topics and brokers",
-            fix: "set `networkPolicy.enabled: true`, and list your applications in `networkPolicy.clients`",
+            fix: "list your applications in `networkPolicy.clients`, without `networkPolicy.enabled: false`",
         },
         Item {
             is_met: cluster.console.as_ref().is_none_or(|console| console.login != Login::Nobody),

@@ -195,6 +195,10 @@ fn find_weaknesses(cluster: &Cluster, reference: &Parsed, actual: &Parsed) -> BT
                 vec![WeaknessKind::Unknown.of("spec")]
             }
             "StatefulSet" | "Deployment" | "Job" => pod::check(cluster, expected, value),
+            "Role" | "RoleBinding" => {
+                let changed = ["rules", "roleRef", "subjects"].into_iter().filter(|it| expected.at(it) != value.at(it));
+                changed.map(|field| WeaknessKind::Privileges.of(field)).collect()
+            }
             _ => Vec::new(),
         };
         if !value.pod_spec().is_null() && open.contains(&object.name) {

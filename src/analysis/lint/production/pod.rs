@@ -17,8 +17,8 @@ const DATA_VOLUMES: [&str; 4] = ["data", "logs", "store", "tmp"];
 /// The generated volumes that hold passwords or the private key.
 const CREDENTIAL_VOLUMES: [&str; 4] = ["certificate", "credentials", "passwords", "secrets"];
 
-const PRIVILEGED_SWITCHES: [&str; 5] =
-    ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "automountServiceAccountToken"];
+const PRIVILEGED_SWITCHES: [&str; 5] = ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", TOKEN_SWITCH];
+const TOKEN_SWITCH: &str = "automountServiceAccountToken";
 
 /// The sysctls that the baseline standard allows.
 const SAFE_SYSCTLS: [&str; 5] = [
@@ -64,8 +64,11 @@ fn name(item: &Value) -> &str {
 
 /// Compares two versions of a workload.
 pub(super) fn check(cluster: &Cluster, expected: &Value, actual: &Value) -> Vec<Weakness> {
+    let mut privileges = pod_privileges(actual);
+    // The Secrets Job has a token.
+    privileges.retain(|field| *field != TOKEN_SWITCH || expected.pod_spec().field(field) != true);
     let mut weaknesses: Vec<Weakness> =
-        pod_privileges(actual).into_iter().map(|field| WeaknessKind::Privileges.of(field)).collect();
+        privileges.into_iter().map(|field| WeaknessKind::Privileges.of(field)).collect();
     let old = Pod::new(expected.pod_spec());
     let new = Pod::new(actual.pod_spec());
     for (name, volume) in &old.volumes {

@@ -234,7 +234,10 @@ fn replicas(workload: &ObjectVersion<'_>) -> u32 {
 /// A workload that neither carries messages nor sets up topics or access only delays its own change.
 fn stall_severity(workload: &ObjectVersion<'_>) -> Severity {
     let is_server = workload.workload().is_some() && !workload.is_auxiliary();
-    if is_server || workload.component_label() == Some("topics") || acl_sync::is_sync_object(workload) {
+    if is_server
+        || matches!(workload.component_label(), Some("topics" | "secrets"))
+        || acl_sync::is_sync_object(workload)
+    {
         Severity::Stop
     } else {
         Severity::Behind

@@ -7,7 +7,7 @@ use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
-use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, exposure, side, topics};
+use crate::analysis::plan::{Effect, Severity, acl_sync, autoscaling, exposure, secrets_job, side, topics};
 use crate::diagnostic::msg;
 use crate::k8s::pruning;
 
@@ -34,6 +34,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
     match new.kind() {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
         _ if acl_sync::is_sync_object(new) => Verdict::Covered,
+        _ if secrets_job::is_job_object(new) => secrets_job::assess_added(new),
         _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
         _ if is_proxy_route(new) || (is_route(new) && new.is_auxiliary()) => service::newly_exposed_verdict(),
@@ -82,21 +83,22 @@ pub(super) fn assess_removed(
     let is_kept_by_helm = old.value.annotation(policy) == Some(keep);
     let is_reported_as_broken = transition.broken_services.contains(&old.object.place.document);
     // `None` means that the removal has no effect of its own, so the object is only listed as orphaned.
-    let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
-        None
-    } else if is_proxy_route(old) {
-        Some(assess_removed_route(comparison))
-    } else if autoscaling::is_proxy_autoscaler(old) {
-        Some(autoscaling::assess_removed())
-    } else if acl_sync::is_sync_object(old) {
-        Some(acl_sync::assess_removed())
-    } else if old.workload().is_some() {
-        scaling::assess_removed(comparison, old)
-    } else if is_kept_by_helm && matches!(old.kind(), "Namespace" | "PersistentVolumeClaim") {
-        None
-    } else {
-        assess_pruning(comparison, old)
-    };
+    let verdict =
+        if old.is_auxiliary() || is_monitoring(old) || secrets_job::is_job_object(old) || is_reported_as_broken {
+            None
+        } else if is_proxy_route(old) {
+            Some(assess_removed_route(comparison))
+        } else if autoscaling::is_proxy_autoscaler(old) {
+            Some(autoscaling::assess_removed())
+        } else if acl_sync::is_sync_object(old) {
+            Some(acl_sync::assess_removed())
+        } else if old.workload().is_some() {
+            scaling::assess_removed(comparison, old)
+        } else if is_kept_by_helm && matches!(old.kind(), "Namespace" | "PersistentVolumeClaim") {
+            None
+        } else {
+            assess_pruning(comparison, old)
+        };
     if let Some(verdict) = verdict {
         return collector.record(&old.object.label(), String::new(), verdict);
     }

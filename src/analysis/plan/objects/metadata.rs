@@ -5,6 +5,7 @@ use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::json::Lookup;
 use crate::analysis::plan::related::required_objects;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
+use crate::cluster::access_control::ENFORCING_LABEL;
 use crate::diagnostic::msg;
 use crate::k8s::{pruning, schema};
 
@@ -132,6 +133,8 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
     match path {
+        // The `exposure` module compares what the policies admit to the old and to the new Pods.
+        ["labels", key] if *key == ENFORCING_LABEL.0 && pair.is_rendered_by_rmq() => Verdict::Covered,
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
         ["labels", key] if is_selected_by_other_object(pair, key) => unknown(msg!(
             "a Service, NetworkPolicy or PodDisruptionBudget of another application selects by this label"

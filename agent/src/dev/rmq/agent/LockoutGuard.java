@@ -21,9 +21,10 @@ final class LockoutGuard {
 
     private static final String MESSAGE =
             "rmq-agent: this cluster has run without ACL, so enforcing it now would lock out every"
-                    + " client. To stay open, set `acl.enabled: false`. To enable ACL in steps, set"
-                    + " `acl.enforce: false` first: see \"Enable ACL on a running cluster\" in"
-                    + " docs/security.md. Apply the values, and then delete this Pod.\n";
+                + " client. To stay open, set `acl.enabled: false`. To enable ACL in steps, set"
+                + " `acl.enforce: false` first: see \"Enable ACL on a running cluster\" in"
+                + " docs/security.md. Until then, do not delete the old Pods: their replacements"
+                + " stop here too.\n";
 
     private LockoutGuard() {}
 

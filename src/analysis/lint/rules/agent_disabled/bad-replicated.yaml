@@ -3,3 +3,5 @@ version: 5.5.1
 agent:
   enabled: false  # RMQ417
 broker: {groups: 2}
+acl:
+  enabled: false

@@ -1,2 +1,4 @@
 agent:
   enabled: false  # RMQ417
+acl:
+  enabled: false

@@ -4,3 +4,5 @@ broker:
   groupOverrides:
     0:
       brokerName: rocketmq-broker-g1  # RMQ311
+acl:
+  enabled: false

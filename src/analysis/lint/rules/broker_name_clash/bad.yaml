@@ -4,3 +4,5 @@ broker:
   groupOverrides:
     1:
       brokerName: rocketmq-broker  # RMQ311
+acl:
+  enabled: false

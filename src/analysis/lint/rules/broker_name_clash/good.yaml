@@ -4,3 +4,5 @@ broker:
   groupOverrides:
     1:
       brokerName: broker-b
+acl:
+  enabled: false

@@ -1,3 +1,5 @@
 console:
   ingress:
     host: console.example.com  # RMQ701
+acl:
+  enabled: false

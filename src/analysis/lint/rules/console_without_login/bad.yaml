@@ -1,2 +1,4 @@
 console:
   service: NodePort  # RMQ701
+acl:
+  enabled: false

@@ -3,3 +3,5 @@ console:
   auth:
     existingSecret: console-users
     plaintext: true
+acl:
+  enabled: false

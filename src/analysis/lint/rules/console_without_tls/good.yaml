@@ -2,5 +2,3 @@ console:
   ingress:
     host: console.example.com
     tlsSecret: console-tls
-  auth:
-    existingSecret: console-users

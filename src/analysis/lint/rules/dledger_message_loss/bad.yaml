@@ -1,2 +1,4 @@
 mode: dledger
 version: 5.5.0  # RMQ301
+acl:
+  enabled: false

@@ -1,1 +1,3 @@
 version: 4.9.7
+acl:
+  enabled: false

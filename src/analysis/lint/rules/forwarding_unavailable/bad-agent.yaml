@@ -3,3 +3,5 @@ agent:
 broker:
   rollout:
     forward: true  # RMQ418
+acl:
+  enabled: false

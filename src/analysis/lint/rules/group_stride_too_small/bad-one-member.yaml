@@ -14,3 +14,5 @@ broker:
   groupPortStride: 2  # RMQ505
   persistence:
     type: local
+acl:
+  enabled: false

@@ -3,3 +3,5 @@ broker:
   config:
     fileReservedTime: 168
     flushDiskType: SYNC_FLUSH  # RMQ305
+acl:
+  enabled: false

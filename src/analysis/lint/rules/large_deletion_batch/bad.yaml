@@ -1,2 +1,4 @@
 mode: dledger  # RMQ609
 broker: {deleteUnconsumed: true}
+acl:
+  enabled: false

@@ -3,3 +3,5 @@ broker:
   persistence:
     size: 100Gi
   deleteUnconsumed: true
+acl:
+  enabled: false

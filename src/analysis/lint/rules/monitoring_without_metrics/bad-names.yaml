@@ -7,3 +7,5 @@ metrics:
     enabled: true  # RMQ409
   dashboard:
     enabled: true  # RMQ409
+acl:
+  enabled: false

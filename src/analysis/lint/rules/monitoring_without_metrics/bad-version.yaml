@@ -4,3 +4,5 @@ metrics:
     enabled: true  # RMQ409
   dashboard:
     enabled: true  # RMQ409
+acl:
+  enabled: false

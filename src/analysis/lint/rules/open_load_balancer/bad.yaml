@@ -1,3 +1,5 @@
 external:
   type: loadBalancer  # RMQ710
   domain: mq.example.com
+acl:
+  enabled: false

@@ -7,3 +7,5 @@ broker:
     type: local
 external:
   type: nodePort  # RMQ711
+acl:
+  enabled: false

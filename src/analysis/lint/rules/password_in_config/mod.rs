@@ -45,7 +45,7 @@ fn check_entry(source: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
     let help = match source {
         ModelSource::Manifests => "move the whole file to a Secret, and mount it instead of the ConfigMap",
         ModelSource::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
-            "remove the key, and set `acl.enabled: true` and `acl.adminSecret` to read the password from a Secret"
+            "remove the key, and use `acl`, which reads the password from a Secret"
         }
         ModelSource::Values => {
             "move this line to the `broker.conf` key of a Secret, and set `broker.configSecret` to the Secret's name"

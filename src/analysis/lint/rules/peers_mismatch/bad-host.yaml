@@ -6,3 +6,5 @@ broker:
       - n0-old-0.old.mq:40911
       - n1-old-1.old.mq:40911
       - n2-old-2.old.mq:40911
+acl:
+  enabled: false

@@ -6,3 +6,5 @@ broker:
       - n0-a:40910
       - n1-b:40911
       - n2-c:40912
+acl:
+  enabled: false

@@ -14,3 +14,5 @@ broker:
       - n0-rocketmq-broker-0:40911
       - n1-rocketmq-broker-1:40911
       - n2-rocketmq-broker-2:40911
+acl:
+  enabled: false

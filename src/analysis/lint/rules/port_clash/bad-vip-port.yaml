@@ -11,7 +11,6 @@ console:
   service: NodePort
   nodePort: 30013  # RMQ504
   auth:
-    existingSecret: console-login
     plaintext: true
 broker:
   persistence:

@@ -1,3 +1,5 @@
 version: 4.9.7  # RMQ407
 proxy:
   enabled: true
+acl:
+  enabled: false

@@ -1,2 +1,4 @@
 mode: replicated
 version: 4.9.7  # RMQ405
+acl:
+  enabled: false
