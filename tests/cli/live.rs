@@ -230,3 +230,23 @@ fn the_helm_plugin_reads_the_cluster_that_helm_selected() {
     helm().env("HELM_KUBECONTEXT", "prod").env("HELM_NAMESPACE", "mq").run().failure();
     assert!(dir.read("calls").starts_with("get --context=prod --namespace=mq pods "));
 }
+
+#[test]
+fn status_names_the_secret_for_which_pods_wait() {
+    let pod = |component: &str, phase: &str| {
+        let labels = json!({"app.kubernetes.io/instance": "a", "app.kubernetes.io/component": component});
+        let metadata = json!({"name": component, "uid": component, "labels": labels});
+        json!({"metadata": metadata, "spec": {"nodeName": "n"}, "status": {"phase": phase}})
+    };
+    let event = |uid: &str, secret: &str| {
+        let message = format!("MountVolume.SetUp failed for volume \"secrets\" : secret \"{secret}\" not found");
+        json!({"involvedObject": {"uid": uid}, "message": message})
+    };
+    for (toolbox, start) in [("Pending", "error["), ("Running", "warning[")] {
+        let dir = cluster(&[])
+            .with_file("pods.json", json!({"items": [pod("broker", "Pending"), pod("toolbox", toolbox)]}).to_string())
+            .with_file("events.json", json!({"items": [event("broker", "a-admin"), event("gone", "b")]}).to_string());
+        let stderr = run_in(&dir, "status --live").run().stderr;
+        assert!(stderr.starts_with(start) && stderr.contains("that does not exist: a-admin\n"), "{stderr}");
+    }
+}

@@ -14,6 +14,7 @@ mod completion;
 mod coredns;
 mod coredns_custom;
 mod coredns_merge;
+mod default_acl;
 mod deployments;
 mod encoding;
 mod escaping;

@@ -22,6 +22,9 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         ["containers", _, "args", MEMBERS_OPTION] if is_switched => assess_switch(pair, change),
         // A new cluster name or broker port is assessed in the brokers' config.
         ["containers", _, "args", CLUSTER_OPTION | FIRST_BROKER_OPTION] => Verdict::Covered,
+        ["containers", _, "args", MEMBERS_OPTION | NAME_SERVERS_OPTION] if changes_only_domain(change) => {
+            Verdict::Covered
+        }
         ["containers", _, "args", GUESTS_OPTION] if !is_switched => assess_guests(change),
         ["containers", _, "args", GUESTS_OPTION | NAME_SERVERS_OPTION]
         | ["containers", _, "volumeMounts", ADMINISTRATOR_DIR] => reported_elsewhere_if(is_switched),
@@ -51,6 +54,12 @@ fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     let message = msg!("Name servers now accept changes only from this cluster, its guests and its administrator");
     let help = msg!("If other clusters join these name servers, list them in `namesrv.guests`");
     Effect::new(Severity::Behind, message).help(help).into()
+}
+
+/// A new DNS domain is assessed in the brokers' list of name servers.
+fn changes_only_domain(change: &Change<'_>) -> bool {
+    let [old, new] = [change.old, change.new].map(|option| Some(option.as_str()?.split_once(".svc.")?.0));
+    old.is_some() && old == new
 }
 
 fn assess_guests(change: &Change<'_>) -> Verdict {

@@ -9,7 +9,7 @@ use super::transition::Transition;
 use super::{Effect, Severity};
 use crate::analysis::discovery::server::Server;
 use crate::analysis::discovery::{Service, ServicePort, Workload};
-use crate::cluster::Role;
+use crate::cluster::{Role, naming};
 use crate::diagnostic::msg;
 
 /// Reports the Services whose connections the change breaks, and the client addresses that stop working.
@@ -178,7 +178,10 @@ fn client_addresses(side: &Side<'_>, role: Role) -> Vec<ClientAddress> {
     let mut addresses = Vec::new();
     for (workload, _) in side.workloads_with_role(role).filter(|(workload, _)| workload.count() > 0) {
         let has_pod = |service: &&Service| service.ordinal(workload).is_none_or(|ordinal| ordinal < workload.count());
-        for service in side.inventory.services_of(workload).filter(has_pod) {
+        // Only the servers look up this Service, which has no port.
+        let is_for_clients =
+            |service: &&Service| !service.ports.is_empty() || !service.identity.name.ends_with(&naming::members(""));
+        for service in side.inventory.services_of(workload).filter(has_pod).filter(is_for_clients) {
             addresses.extend(if service.is_headless {
                 headless_addresses(service, workload)
             } else {

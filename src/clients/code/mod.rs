@@ -12,6 +12,7 @@ mod template;
 use super::connectivity::{AllowedSource, Answer, Connectivity};
 use crate::cluster::naming;
 use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
+use crate::cluster::secrets::read_password_command;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::embedded::EmbeddedText;
 
@@ -301,7 +302,8 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: O
         ),
     ];
     if let Some(Choice { user, secret, .. }) = choice {
-        lines.push(format!("Set RMQ_ACCESS_KEY={user}, and RMQ_SECRET_KEY to the password in the Secret {secret}."));
+        lines.push(format!("Set RMQ_ACCESS_KEY={user}, and RMQ_SECRET_KEY to the password in the Secret {secret}:"));
+        lines.push(format!("  {}", read_password_command(&release.namespace, secret)));
     } else if access.has_accounts {
         let credentials = "Set RMQ_ACCESS_KEY and RMQ_SECRET_KEY to an ACL user's name and password";
         lines.push(format!("{credentials}; see `acl.users` in the values."));

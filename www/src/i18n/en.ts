@@ -68,6 +68,7 @@ export const en = {
   startLibraryClassic: "Remoting: rocketmq-client or rocketmq-spring (Java), rocketmq-client-go",
   startLibraryAny: "Also gRPC, or not sure: Python, Node.js, Rust, rocketmq-client-java",
   startAccounts: "Must clients authenticate?",
+  startAccountsApp: "Yes: one ACL user for all topics, with a generated password",
   startAccountsNo: "No: any client that can connect has full access",
   startAccountsYes: "Yes: ACL users with limited permissions",
   startAccountsProduction: "Yes, for production: ACL, TLS, a list of allowed clients, and alerts",

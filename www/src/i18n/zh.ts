@@ -69,6 +69,7 @@ export const zh: Record<keyof typeof en, string> = {
   startLibraryClassic: "Remoting 客户端：rocketmq-client、rocketmq-spring（Java）或 rocketmq-client-go",
   startLibraryAny: "还有 gRPC 客户端，或不确定：Python、Node.js、Rust、rocketmq-client-java",
   startAccounts: "客户端是否需要认证？",
+  startAccountsApp: "需要：一个可使用所有主题的 ACL 用户，密码自动生成",
   startAccountsNo: "不需要：能连上的客户端拥有全部权限",
   startAccountsYes: "需要：使用 ACL 用户并限制权限",
   startAccountsProduction: "需要，用于生产环境：ACL、TLS、客户端列表和告警",

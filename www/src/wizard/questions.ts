@@ -15,8 +15,8 @@ export interface RadioAnswers {
   data: "claim" | "local";
   /** The client protocol: `classic` is Remoting only, and `any` adds a proxy for gRPC clients. */
   library: "classic" | "any";
-  /** Whether ACL is enabled. `production` also adds TLS, a client list, expected traffic and alerts. */
-  accounts: "no" | "yes" | "production";
+  /** The ACL users: the default one, your own, or no ACL. `production` also adds TLS, a client list, expected traffic and alerts. */
+  accounts: "app" | "yes" | "production" | "no";
 }
 
 export interface Answers extends RadioAnswers {
@@ -25,7 +25,7 @@ export interface Answers extends RadioAnswers {
 }
 
 export const DEFAULT_ANSWERS: Readonly<Answers> = {
-  loss: "no", zones: "none", clients: "inside", data: "claim", library: "classic", accounts: "no", domain: EXAMPLE_DOMAIN,
+  loss: "no", zones: "none", clients: "inside", data: "claim", library: "classic", accounts: "app", domain: EXAMPLE_DOMAIN,
 };
 
 interface Question<K extends keyof RadioAnswers> {
@@ -83,9 +83,10 @@ export const QUESTIONS: readonly [
     id: "accounts",
     title: "startAccounts",
     answers: [
-      { value: "no", label: "startAccountsNo" },
+      { value: "app", label: "startAccountsApp" },
       { value: "yes", label: "startAccountsYes" },
       { value: "production", label: "startAccountsProduction" },
+      { value: "no", label: "startAccountsNo" },
     ],
   },
 ];

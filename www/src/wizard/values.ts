@@ -90,21 +90,17 @@ function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLi
   ];
 }
 
-/** Returns the values that enable ACL, with an example user. Empty if ACL was declined. */
-function aclSection({ accounts: enabled }: Answers): YamlLine[] {
-  if (enabled === "no") return [];
-  return [
-    "acl:", "  enabled: true", "  adminSecret: rocketmq-admin", "  users:", "  - name: orders", "    secret: orders-account", "    rules:",
-    "    - topic: orders", '    - group: "*"', "      allow: sub",
-  ];
+/** Returns the `acl` values, with an example user. Empty for the default user. */
+function aclSection({ accounts }: Answers): YamlLine[] {
+  if (accounts === "app") return [];
+  if (accounts === "no") return ["acl:", "  enabled: false"];
+  return ["acl:", "  users:", "  - name: orders", "    rules:", "    - topic: orders", '    - group: "*"', "      allow: sub"];
 }
 
-/** Returns the NetworkPolicy values that go with ACL. The production profile adds a client list. */
+/** Returns the client list of the production profile. */
 function networkPolicySection({ accounts, clients }: Answers, t: Translate): YamlLine[] {
-  if (accounts === "no") return [];
-  const lines: YamlLine[] = ["networkPolicy:", "  enabled: true"];
-  if (accounts !== "production") return lines;
-  lines.push("  clients:", `  # ${t("commentClients")}`, "  - namespace: shop");
+  if (accounts !== "production") return [];
+  const lines: YamlLine[] = ["networkPolicy:", "  clients:", `  # ${t("commentClients")}`, "  - namespace: shop"];
   if (clients !== "inside") lines.push(`  # ${t("commentNetworks")}`, ...PRIVATE_NETWORKS.map((cidr) => `  - cidr: ${cidr}`));
   return lines;
 }
