@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { openTab, waitForResult, replaceEditorText, readValues, selectView, waitFor } from "./user.mjs";
 
 const VALUES_LABEL = "Values as YAML";
-const INITIAL_VALUES = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
+const INITIAL_VALUES = "# my cluster\nversion: 4.9.7 # pinned\nacl: {enabled: false}\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
 
 async function openForm({ serve, open }) {
   const { page } = await open((await serve()).url);

@@ -66,7 +66,7 @@ export const tests = {
   "every combination of answers gives matching manifests, and findings only for node ports": async ({ rmq }) => {
     const [questions, { generateValues }, { translator }] = await Promise.all(["wizard/questions.ts", "wizard/values.ts", "i18n/index.ts"].map(importSource));
     const all = answerCombinations(questions);
-    assert.equal(all.length, 120);
+    assert.equal(all.length, 160);
     for (const answers of all) {
       const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
       assert.equal(chinese.replaceAll(/#.*/g, ""), english.replaceAll(/#.*/g, ""));

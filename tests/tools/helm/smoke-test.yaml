@@ -1,5 +1,6 @@
 # Everything that the test of charts/rocketmq reads, set: it must become what `rmq render --only smoke-test` prints.
 version: 4.9.8
+acl: {enabled: false}
 clusterName: Orders
 timezone: Asia/Shanghai
 nodes:

@@ -2,6 +2,7 @@
 # A key of `broker.config` that a version does not know is left out for that version.
 # The other modes set more keys themselves.
 mode: dledger
+acl: {enabled: false}
 clusterName: Raft_Cluster-1
 # The official image lacks the classes that these keys name.
 image: {repository: example/rocketmq}

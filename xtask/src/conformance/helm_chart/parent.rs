@@ -49,7 +49,7 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
-    ensure!(count_jobs(&with_both_subcharts) == clusters.len(), "unexpected test Jobs: {names:?}");
+    ensure!(count_smoke_tests(&with_both_subcharts) == clusters.len(), "unexpected test Jobs: {names:?}");
     let disable_audit = ["--set".to_owned(), "audit.enabled=false".to_owned()];
     let without_audit = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &disable_audit)?)?;
     let text = serde_json::to_string(&without_audit)?;
@@ -83,6 +83,6 @@ fn unique_object_names(objects: &[Value]) -> Result<Vec<String>> {
     Ok(names)
 }
 
-fn count_jobs(objects: &[Value]) -> usize {
-    objects.iter().filter(|object| object["kind"] == "Job").count()
+fn count_smoke_tests(objects: &[Value]) -> usize {
+    objects.iter().filter(|object| object["metadata"]["labels"]["app.kubernetes.io/component"] == "smoke-test").count()
 }

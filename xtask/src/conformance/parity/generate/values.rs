@@ -34,6 +34,8 @@ pub fn arbitrary_values(topology: &ClusterTopology) -> ValueStrategy {
     arbitrary_object(vec![
         arbitrary_mode(topology),
         ("version", Just(topology.version.map(Value::from)).boxed()),
+        // RocketMQ 4 has no ACL.
+        ("acl", Just(topology.version.map(|_| json!({"enabled": false}))).boxed()),
         ("acceptKnownDataLoss", Just(accept_data_loss).boxed()),
         optional_field("clusterName", "[A-Za-z][A-Za-z0-9_-]{0,30}"),
         optional_field("image", arbitrary_image(topology)),
