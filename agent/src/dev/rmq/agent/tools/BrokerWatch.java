@@ -1,8 +1,8 @@
 package dev.rmq.agent.tools;
 
-import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.agent.remoting.Response;
 
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 
 /** Decides when to compare one broker's ACL users: after its start, a change, or a minute. */
 final class BrokerWatch {
-    private static final int RESTART_CHECK_SECONDS = 5;
+    private static final int RESTART_CHECK_SECONDS = 3;
     private static final int RETRY_SECONDS = 10;
 
     /** A change that was made by hand lasts at most this long. */
@@ -25,8 +25,7 @@ final class BrokerWatch {
     private final Context context;
     private final String address;
     private final String brokerName;
-    private DeclaredUsers synced;
-    private String bootTime = "";
+    private DeclaredUsers compared;
     private long nextCheck = Long.MIN_VALUE;
     private long nextComparison = Long.MIN_VALUE;
 
@@ -37,27 +36,32 @@ final class BrokerWatch {
         problems = Collections.singletonList(AclSync.podName(address) + " is not checked yet");
     }
 
-    /** Does what is due. A broker that is down is tried at every call. */
+    /**
+     * Does what is due. A closed port shows a restart. The broker's start time would too, but that
+     * request scans the timer wheel, in the threads that the coordinator needs.
+     */
     void step(DeclaredUsers declared) {
-        boolean isCurrent = declared == synced;
+        boolean isCurrent = declared == compared;
         if (isCurrent && context.seconds() < nextCheck) {
             return;
         }
-        try {
-            Json stats =
-                    context.call(address, new Request(RequestCode.GET_BROKER_RUNTIME_INFO)).json();
-            String started =
-                    Context.required(address, stats.get("table").get("bootTimestamp")).text("");
-            if (!isCurrent || !started.equals(bootTime) || context.seconds() >= nextComparison) {
-                compare(declared);
-            }
-            synced = declared;
-            bootTime = started;
-            nextCheck = context.seconds() + RESTART_CHECK_SECONDS;
-        } catch (Failure failure) {
-            synced = null;
-            problems = Collections.singletonList(failure.getMessage());
+        Response probe = context.attempt(address, new Request(RequestCode.TCP_PROBE));
+        if (!probe.isAnswered()) {
+            compared = null;
+            problems = Collections.singletonList(address + " " + probe.problem());
+            return;
         }
+        if (!isCurrent || context.seconds() >= nextComparison) {
+            try {
+                compare(declared);
+            } catch (Failure failure) {
+                problems = Collections.singletonList(failure.getMessage());
+            }
+            compared = declared;
+            nextComparison =
+                    context.seconds() + (problems.isEmpty() ? COMPARISON_SECONDS : RETRY_SECONDS);
+        }
+        nextCheck = context.seconds() + RESTART_CHECK_SECONDS;
     }
 
     private void compare(DeclaredUsers declared) {
@@ -74,7 +78,5 @@ final class BrokerWatch {
         }
         notes = users.notes;
         problems = users.problems;
-        nextComparison =
-                context.seconds() + (problems.isEmpty() ? COMPARISON_SECONDS : RETRY_SECONDS);
     }
 }
