@@ -966,7 +966,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-d02c4c
+  name: rocketmq-secrets-72af2f
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

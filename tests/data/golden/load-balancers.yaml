@@ -787,7 +787,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-bb9861
+  name: rocketmq-secrets-968d05
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

@@ -177,9 +177,9 @@ fn render_command(program: &Path, version: &str) -> Command {
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
-    // Older versions have no proxy or built-in metrics.
+    // Older versions have no proxy, no built-in metrics, and no ACL login for the Dashboard.
     let monitoring = ["podMonitor", "alerts", "dashboard"].map(|feature| format!("metrics.{feature}.enabled=false"));
-    rmq.args(["--set", "proxy.enabled=false,networkPolicy=null", "--set", &monitoring.join(",")]);
+    rmq.args(["--set", "proxy.enabled=false,console.enabled=false,networkPolicy=null", "--set", &monitoring.join(",")]);
     for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
         let is_supported = Version::parse(version).is_some_and(|parsed| parsed >= oldest);
         if !is_supported {
