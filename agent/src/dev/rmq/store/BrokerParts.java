@@ -53,6 +53,11 @@ public final class BrokerParts {
         if (broker.getBrokerConfig().isEnableControllerMode()) {
             hasGuard = installGuard(broker);
             report(broker, hasGuard);
+            try {
+                EarlyRoleChanges.install(broker);
+            } catch (LinkageError | RuntimeException e) {
+                reportMissing("the fix for a role that arrives before the broker's ID", e);
+            }
         } else if (broker.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
                 && !broker.getMessageStoreConfig().isEnableDLegerCommitLog()) {
             try {
