@@ -720,7 +720,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-b7bfe4
+  name: rocketmq-secrets-d26b43
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

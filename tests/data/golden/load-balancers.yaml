@@ -787,7 +787,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-968d05
+  name: rocketmq-secrets-472655
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

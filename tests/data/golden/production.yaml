@@ -821,7 +821,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-2d5ce4
+  name: rocketmq-secrets-1e5c2a
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

@@ -402,7 +402,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-054d07
+  name: rocketmq-secrets-b06a30
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
