@@ -76,10 +76,12 @@ pub struct ClientProgram {
 }
 
 impl ClientProgram {
-    /// Starts one of the Go programs.
+    /// Starts one of the Go producers as the generated user `app`.
     pub fn start_go(release: &Release, program: &str, topic: &str, arguments: &[String]) -> Result<Self> {
         let directory = build_directory(&release.testbed.tools);
-        let command_line = [&[directory.join(program).display().to_string(), topic.to_owned()], arguments].concat();
+        let [user, password] = release.application_credentials()?.map(str::to_owned);
+        let executable = directory.join(program).display().to_string();
+        let command_line = [&[executable, topic.to_owned(), user, password], arguments].concat();
         Self::start(release, &format!("go-{program}"), &command_line, vec![directory], None)
     }
 

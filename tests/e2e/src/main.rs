@@ -8,6 +8,7 @@
 
 mod client_program;
 mod control_plane;
+mod credentials;
 mod deadline;
 mod helm;
 mod kubelet;

@@ -183,7 +183,7 @@ impl Release {
         Ok(SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port))
     }
 
-    /// Calls `query` with a RocketMQ admin client for the name servers that are running and reachable.
+    /// Calls `query` with the administrator's client, which uses the name servers that are running and reachable.
     pub fn with_admin_client<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {
@@ -193,7 +193,7 @@ impl Release {
             }
         }
         let resolve = |name: &str| self.testbed.resolve_host(&self.namespace, name);
-        query(&Cluster::new(&name_servers, &resolve))
+        query(&Cluster::new(&name_servers, &resolve).with_signer(self.administrator()?))
     }
 
     /// Returns the Pod of the broker that advertises this address.
@@ -254,12 +254,19 @@ impl Release {
 
     /// Returns the name of the Job that creates the topics.
     pub fn topics_job_name(&self) -> Result<&str> {
-        let job = self.objects.iter().find(|object| object["kind"] == "Job").context("no Job makes topics")?;
+        self.job_name("topics")
+    }
+
+    /// Returns the name of a component's Job.
+    pub fn job_name(&self, component: &str) -> Result<&str> {
+        let mut jobs = self.objects.iter().filter(|object| object["kind"] == "Job");
+        let job = jobs.find(|job| job["metadata"]["labels"]["app.kubernetes.io/component"] == component);
+        let job = job.with_context(|| format!("no {component} Job is rendered"))?;
         job["metadata"]["name"].as_str().context("a Job without a name")
     }
 
     /// Waits until a Job finishes, and returns whether it succeeded, with its log.
-    fn await_job(&self, name: &str) -> Result<(bool, String)> {
+    pub fn await_job(&self, name: &str) -> Result<(bool, String)> {
         let succeeded = wait_for(&format!("end of Job {name}"), Duration::from_mins(4), || {
             self.testbed.kubelet.ensure_no_failures()?;
             let job = self.testbed.client().find(&self.job_path(name))?.context("the Job is gone")?;

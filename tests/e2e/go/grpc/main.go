@@ -1,4 +1,4 @@
-// A gRPC producer with the library's default settings, without TLS. Usage: grpc TOPIC PROXY:PORT [DELAY]
+// A gRPC producer with the library's default settings, without TLS. Usage: grpc TOPIC USER PASSWORD PROXY:PORT [DELAY]
 //
 // With a delay such as 48h, it delays the messages with odd numbers.
 // It prints a line for each acknowledged message, in the format of tests/e2e/java/Journal.java.
@@ -26,7 +26,8 @@ func main() {
 	rocketmq.EnableSsl = false
 	os.Setenv("rocketmq.client.logRoot", os.TempDir())
 	rocketmq.ResetLogger()
-	config := &rocketmq.Config{Endpoint: os.Args[2], Credentials: &credentials.SessionCredentials{}}
+	user := &credentials.SessionCredentials{AccessKey: os.Args[2], AccessSecret: os.Args[3]}
+	config := &rocketmq.Config{Endpoint: os.Args[4], Credentials: user}
 	sender, err := rocketmq.NewProducer(config, rocketmq.WithTopics(topic))
 	if err == nil {
 		err = sender.Start()
@@ -38,8 +39,8 @@ func main() {
 		id := fmt.Sprintf("%s-%d", topic, number)
 		message := &rocketmq.Message{Topic: topic, Body: []byte(id)}
 		message.SetKeys(id)
-		if len(os.Args) > 3 && number%2 == 1 {
-			delay, err := time.ParseDuration(os.Args[3])
+		if len(os.Args) > 5 && number%2 == 1 {
+			delay, err := time.ParseDuration(os.Args[5])
 			if err != nil {
 				log.Fatal(err)
 			}

@@ -1,4 +1,4 @@
-// A remoting producer with the library's default settings. Usage: remoting TOPIC NAME_SERVER_IP:PORT...
+// A remoting producer with the library's default settings. Usage: remoting TOPIC USER PASSWORD NAME_SERVER_IP:PORT...
 //
 // It prints a line for each acknowledged message, in the format of tests/e2e/java/Journal.java.
 package main
@@ -17,7 +17,8 @@ import (
 
 func main() {
 	topic := os.Args[1]
-	sender, err := rocketmq.NewProducer(producer.WithNameServer(os.Args[2:]))
+	credentials := primitive.Credentials{AccessKey: os.Args[2], SecretKey: os.Args[3]}
+	sender, err := rocketmq.NewProducer(producer.WithNameServer(os.Args[4:]), producer.WithCredentials(credentials))
 	if err == nil {
 		err = sender.Start()
 	}

@@ -105,6 +105,14 @@ impl Client {
         self.post(object, "")
     }
 
+    /// Requests a token for a service account. `spec` is the `spec` of the `TokenRequest`.
+    pub fn request_token(&self, namespace: &str, account: &str, spec: &Value) -> Result<String> {
+        let path = format!("/api/v1/namespaces/{namespace}/serviceaccounts/{account}/token");
+        let request = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": spec});
+        let response = self.request_json(&Method::POST, &path, Some(("application/json", &request)))?;
+        Ok(response["status"]["token"].as_str().context("a TokenRequest without a token")?.to_owned())
+    }
+
     /// Validates and admits an object without storing it.
     pub fn create_dry_run(&self, object: &Value) -> Result<Value> {
         self.post(object, "?dryRun=All")

@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Each supported Kubernetes kind, with its plural resource name and whether it is namespaced.
-const KINDS: [(&str, &str, bool); 32] = [
+const KINDS: [(&str, &str, bool); 34] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
     ("Deployment", "deployments", true),
@@ -30,6 +30,8 @@ const KINDS: [(&str, &str, bool); 32] = [
     ("PrometheusRule", "prometheusrules", true),
     ("ReplicaSet", "replicasets", true),
     ("ResourceQuota", "resourcequotas", true),
+    ("Role", "roles", true),
+    ("RoleBinding", "rolebindings", true),
     ("Secret", "secrets", true),
     ("Service", "services", true),
     ("ServiceAccount", "serviceaccounts", true),

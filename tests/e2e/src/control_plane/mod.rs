@@ -12,6 +12,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use serde_json::json;
 
 use crate::network::GATEWAY_IP;
 use crate::node::NodeMode;
@@ -21,6 +22,12 @@ use client::Client;
 
 /// The Service CIDR.
 pub const SERVICE_CIDR: &str = "10.96.0.0/16";
+
+/// The cluster IP of the `kubernetes` Service, which is the first address of [`SERVICE_CIDR`].
+pub const API_SERVICE_IP: &str = "10.96.0.1";
+
+/// The file name of the CA certificate that every namespace gets in the ConfigMap `kube-root-ca.crt`.
+const ROOT_CA: &str = "root-ca.crt";
 
 /// The bearer token of the cluster administrator.
 pub const ADMIN_TOKEN: &str = "e2e";
@@ -113,11 +120,29 @@ impl ControlPlane {
     pub fn start_controllers(&mut self, bin_dir: &Path, node_mode: NodeMode) -> Result<()> {
         self.node_mode = node_mode;
         let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
+        self.publish_api_server(dir)?;
         let scheduler = start_scheduler(bin_dir, dir, &self.kubeconfig)?;
         let controllers =
             start_controller_manager(bin_dir, dir, &self.kubeconfig, RolloutBehaviour::Current, node_mode)?;
         self.daemons.lock().unwrap_or_else(PoisonError::into_inner).extend([scheduler, controllers]);
         Ok(())
+    }
+
+    /// Gives the `kubernetes` Service its endpoint, and saves the CA with which Pods verify the API server.
+    fn publish_api_server(&self, dir: &Path) -> Result<()> {
+        // The API server's file holds its own certificate, and then that of the CA which it has generated.
+        let chain = std::fs::read_to_string(self.certificate_path())?;
+        let ca_start = chain.rfind("-----BEGIN CERTIFICATE").context("the API server has no certificate")?;
+        std::fs::write(dir.join(ROOT_CA), &chain[ca_start..])?;
+        let labels = json!({"kubernetes.io/service-name": "kubernetes"});
+        let slice = json!({
+            "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
+            "metadata": {"name": "kubernetes", "namespace": "default", "labels": labels},
+            "endpoints": [{"addresses": [GATEWAY_IP], "conditions": {"ready": true}}],
+            "ports": [{"name": "https", "port": self.port, "protocol": "TCP"}],
+        });
+        // The API server creates the namespace `default` in the background.
+        wait_for("endpoint of the API server", Duration::from_secs(30), || Ok(self.client.apply(&slice).ok().map(drop)))
     }
 
     /// Restarts the controller manager with this StatefulSet rollout behaviour.
@@ -177,7 +202,7 @@ fn write_credentials(dir: &Path, port: u16) -> Result<()> {
         Command::new("openssl").args(["pkey", "-pubout", "-in"]).arg(&private).arg("-out").arg(&public),
     )?;
     std::fs::write(dir.join("users.csv"), format!("{ADMIN_TOKEN},admin,admin,system:masters\n"))?;
-    let kubeconfig = serde_json::json!({
+    let kubeconfig = json!({
         "apiVersion": "v1",
         "kind": "Config",
         "current-context": "e2e",
@@ -248,6 +273,7 @@ fn start_controller_manager(
     let mut command = Command::new(bin_dir.join("kube-controller-manager"));
     command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
     command.arg(format!("--controllers={}", ENABLED_CONTROLLERS.join(",")));
+    command.arg("--root-ca-file").arg(dir.join(ROOT_CA));
     // The scenario `admission` rolls out many workloads at once.
     command.args(["--kube-api-qps=100", "--kube-api-burst=100"]);
     // With real nodes, the controller manager keeps its default timing.

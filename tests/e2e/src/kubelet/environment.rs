@@ -6,6 +6,7 @@ use anyhow::{Result, bail};
 
 use super::spec::{Container, EnvSource, KeyRef, Pod};
 use super::volumes::{DataByKey, KeySource};
+use crate::control_plane::API_SERVICE_IP;
 
 /// The downward API fields that are known only at run time.
 #[derive(Clone, Debug)]
@@ -24,6 +25,8 @@ pub fn resolve_variables(
 ) -> Result<Vec<(String, String)>> {
     let mut variables: BTreeMap<String, String> = image_variables.into_iter().collect();
     variables.insert("HOSTNAME".into(), pod.spec.hostname.clone().unwrap_or_else(|| pod.metadata.name.clone()));
+    variables.insert("KUBERNETES_SERVICE_HOST".into(), API_SERVICE_IP.into());
+    variables.insert("KUBERNETES_SERVICE_PORT".into(), "443".into());
     for variable in &container.env {
         let value = match &variable.value_from {
             None => Some(expand_variables(&variable.value, &variables)),

@@ -18,6 +18,7 @@ pub mod observer;
 mod pod_sandbox;
 pub mod pods;
 mod probe;
+mod projection;
 pub mod runtime;
 mod spec;
 mod status;

@@ -1,8 +1,7 @@
 //! The Pod fields that the simulated kubelet supports. Any other field is an error, so none is silently ignored.
 //!
 //! **Accepted without effect:** seccomp profiles, image pull policy and pull secrets (images are directories), resource
-//! limits (peak memory is measured instead), service account tokens (their directory is empty), service link variables,
-//! and all fields that only the scheduler reads.
+//! limits (peak memory is measured instead), service link variables, and all fields that only the scheduler reads.
 
 use std::collections::BTreeMap;
 
@@ -307,7 +306,6 @@ pub enum VolumeSource {
     Projected(ProjectedVolume),
 }
 
-/// A projected volume. Only its Secrets are mounted; service account tokens and other sources are omitted.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct ProjectedVolume {
@@ -315,15 +313,42 @@ pub struct ProjectedVolume {
     pub default_mode: u32,
 }
 
-/// One source of a projected volume. `secret` is `None` for every other kind of source.
+/// One source of a projected volume.
 #[derive(Debug, Deserialize)]
-pub struct Projection {
-    pub secret: Option<ProjectedSecret>,
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub enum Projection {
+    Secret(ProjectedObject),
+    ConfigMap(ProjectedObject),
+    ServiceAccountToken(TokenProjection),
+    #[serde(rename = "downwardAPI")]
+    DownwardApi {
+        items: Vec<DownwardApiFile>,
+    },
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct TokenProjection {
+    pub path: String,
+    pub expiration_seconds: u64,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct DownwardApiFile {
+    pub path: String,
+    pub field_ref: FieldRef,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FieldRef {
+    pub field_path: String,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct ProjectedSecret {
+pub struct ProjectedObject {
     pub name: String,
     #[serde(default)]
     pub optional: bool,

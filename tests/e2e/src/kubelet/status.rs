@@ -9,6 +9,8 @@ use super::container::Container;
 use super::probe::Prober;
 use super::spec::{self, RestartPolicy};
 
+pub const CONTAINER_CREATING: &str = "ContainerCreating";
+
 /// The state of one container of a Pod, across restarts.
 #[derive(Debug)]
 pub struct ContainerState {
@@ -88,7 +90,8 @@ impl ContainerState {
 
     fn waiting_state(&self) -> Value {
         match &self.waiting {
-            None => json!({"waiting": {"reason": "ContainerCreating"}}),
+            // A kubelet explains a failed mount only in an event.
+            None | Some((CONTAINER_CREATING, _)) => json!({"waiting": {"reason": CONTAINER_CREATING}}),
             Some((reason, message)) => json!({"waiting": {"reason": reason, "message": message}}),
         }
     }

@@ -9,7 +9,9 @@ use anyhow::{Context, Result, bail};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::Value;
 
-use super::spec::{ConfigMapVolume, EmptyDir, KeyToPath, Pod, ProjectedVolume, Volume, VolumeSource};
+use super::pods::PodHandle;
+use super::projection::{Files, replace_files};
+use super::spec::{EmptyDir, Pod, Volume, VolumeSource};
 use crate::control_plane::client::Client;
 use crate::sandbox::{ScratchDir, mount_tmpfs};
 
@@ -24,13 +26,19 @@ pub trait KeySource {
     fn secret(&self, name: &str) -> Result<Option<DataByKey>>;
 }
 
-/// Prepares volumes from the objects of one namespace and the disk of one node.
-#[derive(Clone, Debug)]
+/// Prepares the volumes of one Pod.
+#[derive(Debug)]
 pub struct VolumeBuilder {
     pub client: Client,
     pub namespace: String,
-    pub node: String,
-    pub scratch: ScratchDir,
+    node: String,
+    scratch: ScratchDir,
+    /// The parent of the volumes that exist only for this Pod.
+    dir: PathBuf,
+    /// The files of each mounted ConfigMap, Secret and projected volume.
+    mounted: BTreeMap<String, Files>,
+    /// The Pod's service account token, once it is requested.
+    pub(super) token: Option<String>,
 }
 
 /// Maps a path on a node's disk to its host path.
@@ -75,76 +83,64 @@ fn decode_base64_values(map: &Value) -> Result<DataByKey> {
 }
 
 impl VolumeBuilder {
-    /// Creates the host directories of a Pod's volumes, and returns them by volume name.
+    pub fn new(client: Client, pod: &PodHandle, scratch: ScratchDir, dir: PathBuf) -> Self {
+        let (namespace, node) = (pod.namespace.clone(), pod.node.clone());
+        Self { client, namespace, node, scratch, dir, mounted: BTreeMap::new(), token: None }
+    }
+
+    /// Mounts the volumes that are not mounted yet, and returns the host directories by volume name.
     /// The inner `Err` is the reason why the Pod must wait for a volume.
-    pub fn prepare(&self, pod: &Pod, dir: &Path) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
-        let mut dirs = BTreeMap::new();
+    pub fn prepare(&mut self, pod: &Pod) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
+        // Like a kubelet, mount the other volumes while one fails. They can be stale when the Pod starts.
+        let mut dirs = Vec::new();
         for volume in &pod.spec.volumes {
-            match self.prepare_volume(volume, &dir.join(&volume.name), pod.spec.security_context.fs_group)? {
-                Ok(path) => dirs.insert(volume.name.clone(), path),
-                Err(reason) => return Ok(Err(reason)),
-            };
+            let name = &volume.name;
+            dirs.push(match self.prepare_volume(pod, volume)? {
+                Ok(path) => Ok((name.clone(), path)),
+                Err(reason) => Err(format!("MountVolume.SetUp failed for volume \"{name}\" : {reason}")),
+            });
         }
-        Ok(Ok(dirs))
+        Ok(dirs.into_iter().collect())
+    }
+
+    /// Updates the files of the mounted volumes. A volume whose required object is deleted keeps its files.
+    pub fn refresh(&mut self, pod: &Pod) -> Result<()> {
+        for volume in &pod.spec.volumes {
+            if self.mounted.contains_key(&volume.name) {
+                let _kept_if_missing = self.write_files(pod, volume)?;
+            }
+        }
+        Ok(())
     }
 
     /// Returns the host directory of one volume. The inner `Err` is the reason why the Pod must wait.
-    /// That directory is `dir`, except for a PVC or `hostPath` volume, which has its own directory.
-    fn prepare_volume(&self, volume: &Volume, dir: &Path, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
-        let written = match &volume.source {
-            VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, fs_group).map(Ok),
-            VolumeSource::Projected(source) => self.write_projected(source, dir),
-            VolumeSource::ConfigMap(source) => self.write_config_map(source, dir),
-            VolumeSource::Secret(source) => {
-                match self.write_secret(&source.secret_name, &source.items, source.default_mode, dir)? {
-                    Err(_) if source.optional => create_directory(dir).map(|_| Ok(())),
-                    written => Ok(written),
-                }
-            }
-            VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, fs_group),
+    fn prepare_volume(&mut self, pod: &Pod, volume: &Volume) -> Result<Result<PathBuf, String>> {
+        let (dir, fs_group) = (self.dir.join(&volume.name), pod.spec.security_context.fs_group);
+        match &volume.source {
+            VolumeSource::EmptyDir(source) => create_empty_dir(&dir, source, fs_group).map(|()| Ok(dir)),
+            VolumeSource::PersistentVolumeClaim(source) => self.pvc_directory(&source.claim_name, fs_group),
             VolumeSource::HostPath(source) => {
                 let path = node_disk_path(&self.scratch, &self.node, &source.path);
-                return match source.kind.as_str() {
+                match source.kind.as_str() {
                     "DirectoryOrCreate" => create_directory(&path).map(Ok),
                     "" | "Directory" => Ok(require_directory(path)),
                     other => bail!("the kubelet of these tests knows no hostPath of type {other}"),
-                };
+                }
             }
-        };
-        let written_or_wait_reason = written?;
-        Ok(written_or_wait_reason.map(|()| dir.to_owned()))
-    }
-
-    /// Writes a ConfigMap's keys as files. The inner `Err` is the reason why the Pod must wait.
-    fn write_config_map(&self, source: &ConfigMapVolume, dir: &Path) -> Result<Result<(), String>> {
-        let Some(data) = self.config_map(&source.name)? else {
-            // A kubelet keeps a mounted volume's files after its ConfigMap is deleted, also across container restarts.
-            let is_already_mounted = dir.is_dir();
-            if is_already_mounted {
-                return Ok(Ok(()));
-            }
-            let wait_reason = format!("configmap \"{}\" not found", source.name);
-            return Ok(Err(wait_reason));
-        };
-        write_keys_as_files(dir, &data, &source.items, source.default_mode)
-    }
-
-    /// Writes a Secret's keys as files. The inner `Err` is the reason why the Pod must wait.
-    fn write_secret(&self, name: &str, items: &[KeyToPath], mode: u32, dir: &Path) -> Result<Result<(), String>> {
-        let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
-        write_keys_as_files(dir, &data, items, mode)
-    }
-
-    /// Writes the Secrets of a projected volume as files. The inner `Err` is the reason why the Pod must wait.
-    fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
-        create_directory(dir)?;
-        for secret in source.sources.iter().filter_map(|source| source.secret.as_ref()) {
-            if let Err(reason) = self.write_secret(&secret.name, &secret.items, source.default_mode, dir)?
-                && !secret.optional
-            {
-                return Ok(Err(reason));
-            }
+            _ if self.mounted.contains_key(&volume.name) => Ok(Ok(dir)),
+            _ => Ok(self.write_files(pod, volume)?.map(|()| dir)),
         }
+    }
+
+    /// Writes a ConfigMap, Secret or projected volume. The inner `Err` names the missing object or key.
+    fn write_files(&mut self, pod: &Pod, volume: &Volume) -> Result<Result<(), String>> {
+        let files = match self.read_files(pod, &volume.source)? {
+            Ok(files) => files,
+            Err(reason) => return Ok(Err(reason)),
+        };
+        let mounted = self.mounted.entry(volume.name.clone()).or_default();
+        replace_files(&self.dir.join(&volume.name), mounted, &files)?;
+        *mounted = files;
         Ok(Ok(()))
     }
 
@@ -213,37 +209,6 @@ pub fn parse_quantity(quantity: &str) -> Result<u64> {
         other => bail!("the kubelet of these tests knows no unit {other}"),
     };
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
-}
-
-/// Writes the keys in `items` as files, or all keys if `items` is empty. The inner `Err` names a missing key.
-fn write_keys_as_files(
-    dir: &Path,
-    data: &DataByKey,
-    items: &[KeyToPath],
-    default_mode: u32,
-) -> Result<Result<(), String>> {
-    create_directory(dir)?;
-    let files: Vec<(&str, &str, u32)> = match items {
-        [] => data.keys().map(|key| (key.as_str(), key.as_str(), default_mode)).collect(),
-        items => items
-            .iter()
-            .map(|item| (item.key.as_str(), item.path.as_str(), item.mode.unwrap_or(default_mode)))
-            .collect(),
-    };
-    for (key, path, mode) in files {
-        let Some(content) = data.get(key) else { return Ok(Err(format!("references non-existent config key: {key}"))) };
-        let file = dir.join(path);
-        if let Some(parent) = file.parent() {
-            create_directory(parent)?;
-        }
-        // Rewriting an unchanged file would briefly truncate a jar that another container has open.
-        let is_unchanged = fs::read(&file).is_ok_and(|old| old == *content);
-        if !is_unchanged {
-            fs::write(&file, content)?;
-        }
-        fs::set_permissions(&file, fs::Permissions::from_mode(mode))?;
-    }
-    Ok(Ok(()))
 }
 
 /// Applies `fsGroup` recursively: group ownership, group write permission, and the setgid bit on directories.

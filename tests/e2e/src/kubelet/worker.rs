@@ -15,7 +15,7 @@ use super::pod_sandbox::PodSandbox;
 use super::pods::{PodHandle, Termination};
 use super::probe::Prober;
 use super::spec::{Pod, RestartPolicy};
-use super::status::{ContainerState, StatusInputs, is_unready};
+use super::status::{CONTAINER_CREATING, ContainerState, StatusInputs, is_unready};
 use super::volumes::{VolumeBuilder, parse_quantity};
 use super::{SharedState, create};
 use crate::control_plane::client::{has_status, is_unavailable};
@@ -25,6 +25,15 @@ const INITIAL_BACK_OFF: Duration = Duration::from_secs(1);
 const MAX_BACK_OFF: Duration = Duration::from_secs(30);
 /// The back-off is reset after a container has run for this long.
 const BACK_OFF_RESET: Duration = Duration::from_mins(1);
+
+/// A real kubelet's back-off for a volume that cannot be mounted. It doubles with each attempt.
+const INITIAL_MOUNT_BACK_OFF: Duration = Duration::from_millis(500);
+const MAX_MOUNT_BACK_OFF: Duration = Duration::from_secs(122);
+
+/// A real kubelet refreshes a Pod's ConfigMaps and Secrets every 60 to 90 s, and after a container starts or exits.
+const VOLUME_REFRESH_PERIOD: Duration = Duration::from_mins(1);
+/// The time until a real kubelet notices that a container has started.
+const RELIST_PERIOD: Duration = Duration::from_secs(1);
 
 /// Whether a container is listed in a Pod's `initContainers` or in its `containers`.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,6 +56,8 @@ pub(super) struct PodWorker {
     /// No container starts before this time. This implements the restart back-off.
     next_start_at: Instant,
     back_off: Duration,
+    mount_back_off: Duration,
+    next_refresh_at: Instant,
     started_at: String,
     reported_status: Value,
     is_terminating: bool,
@@ -56,16 +67,14 @@ impl PodWorker {
     pub(super) fn new(shared: Arc<SharedState>, handle: Arc<PodHandle>, object: &Value) -> Result<Self> {
         let pod = serde_json::from_value::<Pod>(object.clone())
             .with_context(|| format!("the kubelet of these tests cannot honour every field of Pod {}", handle.name))?;
-        let volumes = VolumeBuilder {
-            client: shared.client.clone(),
-            namespace: handle.namespace.clone(),
-            node: handle.node.clone(),
-            scratch: shared.scratch.clone(),
-        };
+        let dir = shared.scratch.dir(&format!("pods/{}", handle.uid))?;
+        let volumes = VolumeBuilder::new(shared.client.clone(), &handle, shared.scratch.clone(), dir.join("volumes"));
         let states =
             |containers: &[super::spec::Container]| containers.iter().cloned().map(ContainerState::new).collect();
         Ok(Self {
-            dir: shared.scratch.dir(&format!("pods/{}", handle.uid))?,
+            dir,
+            next_refresh_at: Instant::now() + VOLUME_REFRESH_PERIOD,
+            mount_back_off: INITIAL_MOUNT_BACK_OFF,
             init: states(&pod.spec.init_containers),
             containers: states(&pod.spec.containers),
             next_start_at: Instant::now(),
@@ -108,6 +117,7 @@ impl PodWorker {
         if let Some(signal) = self.handle.take_pending_signal() {
             self.signal_containers(signal, |_| true);
         }
+        self.refresh_volumes_if_due()?;
         if !self.handle.restart_blocked.load(Ordering::Relaxed) && Instant::now() >= self.next_start_at {
             self.start_due_containers()?;
         }
@@ -118,6 +128,17 @@ impl PodWorker {
             return Ok(());
         }
         self.report_status()
+    }
+
+    fn refresh_volumes_if_due(&mut self) -> Result<()> {
+        if Instant::now() < self.next_refresh_at || self.shared.is_unreachable(&self.handle.node) {
+            return Ok(());
+        }
+        self.next_refresh_at = Instant::now() + VOLUME_REFRESH_PERIOD;
+        match self.volumes.refresh(&self.pod) {
+            Err(error) if is_unavailable(&error) => Ok(()),
+            result => result,
+        }
     }
 
     /// Simulates a power failure: kills the containers without reporting to the API server.
@@ -131,6 +152,7 @@ impl PodWorker {
             }
         }
         self.sandbox = None;
+        self.next_refresh_at = Instant::now();
         // Forget the reported status, so that it is sent again once the node has power.
         self.reported_status = Value::Null;
         self.update_handle();
@@ -163,6 +185,7 @@ impl PodWorker {
             }
             self.next_start_at = Instant::now() + self.back_off;
             self.back_off = (self.back_off * 2).min(MAX_BACK_OFF);
+            self.next_refresh_at = Instant::now();
             state.running = None;
             state.terminated = Some((code, now_rfc3339()));
             let log = self.sandbox.as_ref().map(|sandbox| create::termination_log_path(&state.spec, sandbox));
@@ -187,7 +210,9 @@ impl PodWorker {
             return Ok(());
         }
         for index in 0..self.containers.len() {
-            if self.containers[index].running.is_none() && !self.containers[index].is_done(policy) {
+            // A volume that cannot be mounted delays the other containers too.
+            let is_due = Instant::now() >= self.next_start_at;
+            if is_due && self.containers[index].running.is_none() && !self.containers[index].is_done(policy) {
                 self.start_container(ContainerKind::Regular, index)?;
             }
         }
@@ -197,18 +222,22 @@ impl PodWorker {
     /// Starts the init or regular container at `index`. If its volumes or its configuration are not available yet,
     /// marks the container as waiting and schedules a retry.
     fn start_container(&mut self, kind: ContainerKind, index: usize) -> Result<()> {
-        let dirs = match self.volumes.prepare(&self.pod, &self.dir.join("volumes")) {
+        let dirs = match self.volumes.prepare(&self.pod) {
             Err(error) if is_unavailable(&error) => Err(format!("{error:#}")),
             result => result?,
         };
+        if let Err(reason) = &dirs {
+            self.report_failed_mount(reason);
+        }
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
         let states = if kind == ContainerKind::Init { &mut self.init } else { &mut self.containers };
         let state = &mut states[index];
         let dirs = match dirs {
             Ok(dirs) => dirs,
             Err(reason) => {
-                state.waiting = Some(("ContainerCreating", reason));
-                self.next_start_at = Instant::now() + Duration::from_millis(500);
+                state.waiting = Some((CONTAINER_CREATING, reason));
+                self.next_start_at = Instant::now() + self.mount_back_off;
+                self.mount_back_off = (self.mount_back_off * 2).min(MAX_MOUNT_BACK_OFF);
                 return Ok(());
             }
         };
@@ -236,7 +265,20 @@ impl PodWorker {
         state.kill_at = None;
         self.handle.record_running_container(&state.spec.name, dirs, container.exec_handle());
         state.running = Some((container, prober));
+        self.next_refresh_at = Instant::now() + RELIST_PERIOD;
         Ok(())
+    }
+
+    /// Creates a `FailedMount` event. Like a real kubelet, this one drops an event that the API server rejects.
+    fn report_failed_mount(&self, message: &str) {
+        let PodHandle { namespace, name, uid, .. } = &*self.handle;
+        let event_name = format!("{name}.{:x}", jiff::Timestamp::now().as_nanosecond());
+        let _ = self.shared.client.create(&json!({
+            "apiVersion": "v1", "kind": "Event", "metadata": {"name": event_name, "namespace": namespace},
+            "involvedObject": {"apiVersion": "v1", "kind": "Pod", "name": name, "namespace": namespace, "uid": uid},
+            "type": "Warning", "reason": "FailedMount", "message": message, "source": {"component": "kubelet"},
+            "count": 1, "firstTimestamp": now_rfc3339(), "lastTimestamp": now_rfc3339(),
+        }));
     }
 
     /// Terminates the Pod gracefully: preStop hook, SIGTERM, grace period, SIGKILL. Then deletes the object.

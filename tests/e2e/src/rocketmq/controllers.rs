@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use anyhow::{Context, Result};
 use serde::Deserialize;
 
-use super::remoting::{Request, RequestCode};
+use super::remoting::{Request, RequestCode, Signer};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -40,20 +40,26 @@ pub struct Replica {
 
 /// Queries a controller for the replica state of a broker group. The state of an unknown group is empty.
 /// Fails if the controller is not the leader.
-pub fn replica_state(controller: SocketAddr, group: &str) -> Result<ReplicaState> {
+pub fn replica_state(controller: SocketAddr, signer: Option<&Signer>, group: &str) -> Result<ReplicaState> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
     struct Body {
         replicas_info_table: BTreeMap<String, ReplicaState>,
     }
     let request = Request::new(RequestCode::SyncState).with_body(serde_json::to_vec(&[group])?);
-    let mut body: Body = request.send(controller, REQUEST_TIMEOUT)?.body()?;
+    let mut body: Body = request.signed_by(signer).send(controller, REQUEST_TIMEOUT)?.body()?;
     Ok(body.replicas_info_table.remove(group).unwrap_or_default())
 }
 
 /// Makes the broker at the advertised `address` the master. That broker must be in the `SyncStateSet`.
-pub fn elect_master(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
-    let state = replica_state(controller, group)?;
+pub fn elect_master(
+    controller: SocketAddr,
+    signer: Option<&Signer>,
+    cluster: &str,
+    group: &str,
+    address: &str,
+) -> Result<()> {
+    let state = replica_state(controller, signer, group)?;
     let replica = state.in_sync_replicas.iter().find(|replica| replica.broker_address == address);
     let replica = replica.with_context(|| format!("{address} is not in sync: {state:?}"))?;
     let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis();
@@ -63,5 +69,5 @@ pub fn elect_master(controller: SocketAddr, cluster: &str, group: &str, address:
         .with_field("brokerId", replica.broker_id)
         .with_field("designateElect", true)
         .with_field("invokeTime", now);
-    request.send(controller, REQUEST_TIMEOUT).map(drop)
+    request.signed_by(signer).send(controller, REQUEST_TIMEOUT).map(drop)
 }

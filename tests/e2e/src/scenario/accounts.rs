@@ -18,7 +18,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::loose_json;
-use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::rocketmq::remoting::{ErrorResponse, Request, RequestCode};
 use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
@@ -174,8 +174,10 @@ fn run_clients(
 /// Checks that the master rejects the harness's own unauthenticated request.
 pub(super) fn check_anonymous_rejected(release: &Release) -> Result<()> {
     let (master_address, _) = faults::await_master(release, BROKER_GROUP)?;
-    match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&master_address)) {
-        Ok(_) => bail!("{master_address} answers who has no account"),
+    let address = release.with_admin_client(|cluster| cluster.resolve_address(&master_address))?;
+    match Request::new(RequestCode::BrokerRuntime).send(address, Duration::from_secs(10)) {
+        Ok(_) => bail!("{master_address} answers a request without credentials"),
+        Err(error) if !error.is::<ErrorResponse>() => Err(error),
         Err(_) => Ok(()),
     }
 }

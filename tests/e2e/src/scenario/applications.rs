@@ -45,9 +45,10 @@ pub struct Applications<'a> {
 }
 
 impl<'a> Applications<'a> {
-    /// Starts in-cluster clients without credentials.
+    /// Starts in-cluster clients of the generated user `app`.
     pub fn start(release: &'a Release, workload: Workload) -> Result<Self> {
-        Self::start_with(release, workload, &ClientKind::with_defaults(release), ["", ""], Duration::from_millis(200))
+        let (java_client, credentials) = (ClientKind::with_defaults(release)?, release.application_credentials()?);
+        Self::start_with(release, workload, &java_client, credentials, Duration::from_millis(200))
     }
 
     /// Starts the clients at evenly spaced points of the route refresh interval.

@@ -92,7 +92,7 @@ pub(super) struct SampleClientRun<'a> {
     pub(super) hosts: String,
     /// A unique name for the run.
     pub(super) run_name: &'static str,
-    /// The ACL user name and password.
+    /// The ACL user name and password. The default is the generated user `app`.
     pub(super) credentials: Option<(&'static str, &'static str)>,
     /// The CA that the clients trust, if TLS is enabled.
     pub(super) authority: Option<&'a CertificateAuthority>,
@@ -152,7 +152,7 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
 fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     for (mode, broker_count) in BROKERS_PER_MODE {
-        let setting = format!("mode={mode},version=5.5.0,metrics.exporter=null");
+        let setting = format!("mode={mode},version=5.5.0,metrics.exporter=null,acl=null");
         let arguments = [THREE_NODES_ARGS, &["--set", &setting]].concat();
         let release = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "mq", &arguments))?;
         await_groups(&release, &[BROKER_GROUP], broker_count, measured)?;
@@ -333,7 +333,7 @@ impl SampleClientRun<'_> {
                 (host.netns_path(), Some(host))
             }
         };
-        let (access_key, secret_key) = self.credentials.unwrap_or(("", ""));
+        let (access_key, secret_key) = self.credentials.unwrap_or(self.release.application_credentials()?.into());
         let variable = |key: &str, value: &str| (key.to_owned(), value.to_owned());
         let config = ClientConfig {
             netns_path: netns_path.into(),

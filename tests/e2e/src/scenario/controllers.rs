@@ -20,7 +20,6 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
-use crate::rocketmq::remoting::ErrorResponse;
 use crate::testbed::BROKERS_PER_GROUP;
 
 pub const STORE_EMPTIED: Scenario = Scenario {
@@ -142,13 +141,14 @@ fn advance_epoch(file: &Path) -> Result<()> {
 
 /// Returns the address and Pod of the leader controller.
 pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle>)> {
+    let administrator = release.administrator()?;
     let result = wait_for("leading controller", ELECTION_TIMEOUT, || {
         let running = release.pods("controller").into_iter().filter(|pod| pod.snapshot().is_running);
         for pod in running {
             let Some(ip) = pod.snapshot().address else { continue };
             let address = SocketAddr::new(ip.into(), CONTROLLER_PORT);
             // Only the leader answers this query successfully.
-            if as_member(&pod, || replica_state(address, BROKER_GROUP)).is_ok() {
+            if replica_state(address, administrator.as_ref(), BROKER_GROUP).is_ok() {
                 return Ok(Some((address, pod)));
             }
         }
@@ -159,16 +159,8 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
 
 /// Returns a broker group's replica state from the leader controller.
 pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
-    let (leader_address, leader) = leader_controller(release)?;
-    as_member(&leader, || replica_state(leader_address, group))
-}
-
-/// Sends a request to a controller. If it has ACL, repeats the request from the controller's own address.
-fn as_member<T: Send>(controller: &PodHandle, request: impl Fn() -> Result<T> + Send) -> Result<T> {
-    match request() {
-        Err(error) if ErrorResponse::is_denial(&error) => controller.host()?.in_namespace(request)?,
-        result => result,
-    }
+    let (leader, _) = leader_controller(release)?;
+    replica_state(leader, release.administrator()?.as_ref(), group)
 }
 
 /// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
@@ -200,8 +192,8 @@ pub fn elect(release: &Release, broker: &PodHandle) -> Result<()> {
     let (master_address, master) = faults::await_master(release, group)?;
     if master.name != broker.name {
         let address = release.advertised_address(broker)?;
-        let (leader_address, leader) = leader_controller(release)?;
-        as_member(&leader, || elect_master(leader_address, CLUSTER_NAME, group, &address))?;
+        let (leader, _) = leader_controller(release)?;
+        elect_master(leader, release.administrator()?.as_ref(), CLUSTER_NAME, group, &address)?;
         let elected = faults::await_failover(release, group, &master_address)?;
         Assertion::OneMaster.check(elected == address, || format!("{elected} is the master instead of {address}"))?;
         faults::await_healthy(release, group, BROKERS_PER_GROUP)?;

@@ -59,8 +59,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     proxies::await_ready(&release)?;
 
     let [java_direct_topic, java_proxy_topic, go_direct_topic, go_proxy_topic] = TOPICS;
-    let direct = Traffic::connect_to_topic(&release, java_direct_topic, &ClientKind::with_defaults(&release))?;
-    let proxy = ClientKind::DefaultSettings { name_servers: "rocketmq-proxy:8080".to_owned(), credentials: ["", ""] };
+    let direct = Traffic::connect_to_topic(&release, java_direct_topic, &ClientKind::with_defaults(&release)?)?;
+    let credentials = release.application_credentials()?;
+    let proxy = ClientKind::DefaultSettings { name_servers: "rocketmq-proxy:8080".to_owned(), credentials };
     let proxied = Traffic::connect_to_topic(&release, java_proxy_topic, &proxy)?;
     let produce =
         |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);

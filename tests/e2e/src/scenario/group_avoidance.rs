@@ -40,7 +40,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_groups(&release, &BROKER_GROUPS, BROKERS_PER_GROUP, measured)?;
     topics::await_topics_created(&release)?;
     let clients = [
-        Traffic::connect_to_topic(&release, "default", &ClientKind::with_defaults(&release))?,
+        Traffic::connect_to_topic(&release, "default", &ClientKind::with_defaults(&release)?)?,
         Traffic::connect_to_topic(&release, "avoiding", &ClientKind::AvoidingFailedGroups)?,
     ];
     clients.iter().try_for_each(Traffic::await_first_message)?;

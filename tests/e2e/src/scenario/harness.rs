@@ -20,8 +20,8 @@ use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 /// The values of the shared cluster. Local volumes keep each broker on the node whose address it advertises (RMQ501).
 pub const THREE_NODES_ARGS: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
 
-/// Additional values for controller mode on RocketMQ 5, which has no exporter.
-pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
+/// Additional values for controller mode on RocketMQ 5, which has the default ACL and no exporter.
+pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null,acl=null"];
 
 /// The name of the first broker group.
 pub const BROKER_GROUP: &str = "rocketmq-broker";
@@ -181,8 +181,10 @@ pub fn await_groups(
     measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
     let ready = wait_for("ready Pods", remaining_boot_time(release.applied), || {
         release.testbed.kubelet.ensure_no_failures()?;
-        let pods: Vec<_> =
-            ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component)).collect();
+        let pods: Vec<_> = ["namesrv", "controller", "broker", "acl-sync"]
+            .iter()
+            .flat_map(|component| release.pods(component))
+            .collect();
         Ok(pods.iter().all(|pod| pod.snapshot().is_ready).then_some(()))
     });
     Assertion::Ready.label_error(ready)?;

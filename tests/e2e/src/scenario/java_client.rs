@@ -20,7 +20,7 @@ const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 const GROUP_AVOIDANCE: &str =
     "-Dcom.rocketmq.sendLatencyEnable=true -Dcom.rocketmq.remoting.client.connect.timeout=1000";
 
-/// The network location and settings of a client.
+/// The network location and settings of a client. A client without `credentials` is the generated user `app`.
 #[derive(Clone, Debug)]
 pub enum ClientKind {
     /// A Pod in the release's namespace.
@@ -65,8 +65,8 @@ pub enum ClientKind {
 
 impl ClientKind {
     /// Describes an in-cluster client that uses the release's name servers and the library's default settings.
-    pub fn with_defaults(release: &Release) -> Self {
-        Self::with_defaults_as(release, ["", ""])
+    pub fn with_defaults(release: &Release) -> Result<Self> {
+        Ok(Self::with_defaults_as(release, release.application_credentials()?))
     }
 
     /// Like [`Self::with_defaults`], with an ACL user's name and password.
@@ -135,8 +135,10 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         ClientKind::Secured { credentials, .. }
         | ClientKind::SecuredProxy { credentials, .. }
         | ClientKind::Authenticated { credentials, .. } => (ROUTE_REFRESH_INTERVAL, *credentials),
-        ClientKind::AvoidingFailedGroups => (DEFAULT_ROUTE_REFRESH, ["", ""]),
-        _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
+        ClientKind::AvoidingFailedGroups => (DEFAULT_ROUTE_REFRESH, release.application_credentials()?),
+        ClientKind::InCluster | ClientKind::External { .. } => {
+            (ROUTE_REFRESH_INTERVAL, release.application_credentials()?)
+        }
     };
     let name_servers = &name_servers;
     let options =

@@ -11,6 +11,7 @@ use super::guide::{GuideSession, NAMESPACE};
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use crate::credentials::ANONYMOUS;
 use crate::helm::{Helm, parse_objects};
 use crate::manifest;
 use crate::progress::log_progress;
@@ -52,8 +53,6 @@ const GUIDE_PATH: &str = "docs/guides/move.md";
 const OLD_RELEASE_NAME: &str = "old";
 /// The addresses of the old release's name servers.
 const NAME_SERVERS: &str = "old-namesrv-0.old-namesrv-headless:9876;old-namesrv-1.old-namesrv-headless:9876";
-/// An empty user name and password, which disable authentication.
-const NO_CREDENTIALS: [&str; 2] = ["", ""];
 const MESSAGE_KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
 /// The longest allowed gap in sending for any message kind, in milliseconds.
 const MAX_GAP_MS: u64 = 5000;
@@ -90,7 +89,7 @@ fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> R
     let objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=3", &[])?;
     let old = install_old_cluster(harness, measured, objects, &["old-broker"], 3)?;
     create_topics(&old, &["old-broker"])?;
-    let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
+    let migration = Migration::start_clients(&old, ANONYMOUS)?;
     migration.guide.run_steps(&["values", "join", "look", "import", "keep-order", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
@@ -119,7 +118,7 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     let groups = ["old-broker", "old-broker-b-broker"];
     let old = install_old_cluster(harness, measured, objects, &groups, 2)?;
     create_topics(&old, &groups)?;
-    let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
+    let migration = Migration::start_clients(&old, ANONYMOUS)?;
     migration.guide.run_steps(&["values", "join", "import", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     let new = migration.guide.render_release(&["new.yaml", "old.yaml"])?;
@@ -148,7 +147,8 @@ fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) 
     }});
     let file = harness.testbed.scratch.path("accounts.yaml");
     fs::write(&file, values.to_string())?;
-    let set_values = "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false";
+    let set_values =
+        "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false,acl.enabled=false";
     let mut objects = render_old_release(&harness.testbed, &["-f", &file.display().to_string(), "--set", set_values])?;
     let metadata = json!({"name": "accounts", "namespace": NAMESPACE});
     let data = json!({"plain_acl.yml": PLAIN_ACL_YAML});

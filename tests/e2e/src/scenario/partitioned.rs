@@ -129,7 +129,7 @@ struct PartitionClients<'a> {
 impl<'a> PartitionClients<'a> {
     fn connect(release: &'a Release) -> Result<Self> {
         let remote = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
-        let local = Traffic::connect_to_topic(release, remote.topic(), &ClientKind::with_defaults(release))?;
+        let local = Traffic::connect_to_topic(release, remote.topic(), &ClientKind::with_defaults(release)?)?;
         // Warm up both JVMs now, so that neither loads the client library while the other's producers use the CPU.
         remote.await_first_message()?;
         local.await_first_message()?;

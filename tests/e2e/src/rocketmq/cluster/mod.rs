@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
 
-use super::remoting::{Request, RequestCode, Response};
+use super::remoting::{Request, RequestCode, Response, Signer};
 
 /// The timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
@@ -90,12 +90,19 @@ pub struct Cluster<'a> {
     name_servers: Vec<SocketAddr>,
     /// Resolves the host names that brokers advertise.
     resolve: &'a dyn Fn(&str) -> Option<IpAddr>,
+    /// Signs the requests to brokers.
+    signer: Option<Signer>,
 }
 
 impl<'a> Cluster<'a> {
     /// Creates a client for these name servers. `resolve` resolves the host names that brokers advertise.
     pub fn new(name_servers: &[SocketAddr], resolve: &'a dyn Fn(&str) -> Option<IpAddr>) -> Self {
-        Self { name_servers: name_servers.to_vec(), resolve }
+        Self { name_servers: name_servers.to_vec(), resolve, signer: None }
+    }
+
+    /// Makes the client sign its requests to brokers.
+    pub fn with_signer(self, signer: Option<Signer>) -> Self {
+        Self { signer, ..self }
     }
 
     pub fn name_servers(&self) -> &[SocketAddr] {
@@ -104,6 +111,7 @@ impl<'a> Cluster<'a> {
 
     /// Sends a request to a broker at its advertised address.
     pub fn request(&self, address: &str, request: &Request) -> Result<Response> {
+        let request = request.signed_by(self.signer.as_ref());
         request.send(self.resolve_address(address)?, REQUEST_TIMEOUT).with_context(|| format!("broker {address}"))
     }
 

@@ -8,6 +8,8 @@ use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
+use aws_lc_rs::hmac;
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -73,6 +75,13 @@ pub enum RequestCode {
     ChangeInvisibleTime = 200_053,
 }
 
+/// The ACL user that signs requests.
+#[derive(Clone, Debug)]
+pub struct Signer {
+    pub name: String,
+    pub password: String,
+}
+
 /// A remoting request.
 #[derive(Clone, Debug)]
 pub struct Request {
@@ -110,6 +119,16 @@ impl Request {
     pub fn with_body(mut self, body: Vec<u8>) -> Self {
         self.body = body;
         self
+    }
+
+    /// Returns a copy with a signature over the field values, in key order, and the body. `None` signs nothing.
+    pub fn signed_by(&self, signer: Option<&Signer>) -> Self {
+        let Some(Signer { name, password }) = signer else { return self.clone() };
+        let request = self.clone().with_field("AccessKey", name);
+        let content: Vec<u8> =
+            request.fields.values().flat_map(|value| value.bytes()).chain(self.body.clone()).collect();
+        let signature = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, password.as_bytes()), &content);
+        request.with_field("Signature", BASE64_STANDARD.encode(signature))
     }
 
     /// Sends the request and returns the response. Fails on an error code.
