@@ -28,6 +28,7 @@ jobs:
         - e2e --all --shard 9/10
         - e2e --all --shard 10/10
         - e2e --all --real
+        - e2e --real acl-defaults
         - e2e argo-cd argo-cd-labels argo-cd-unpinned
         - e2e flux-helm-release flux-kustomization
         - e2e chaos-soak

@@ -247,6 +247,13 @@ impl Release {
         self.testbed.client().create(&secret).map(drop)
     }
 
+    /// Changes keys of a Secret. The kubelet updates the Pods' files within 90 s.
+    pub fn update_secret(&self, name: &str, data: &Value) -> Result<()> {
+        let metadata = json!({"name": name, "namespace": self.namespace});
+        let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata});
+        self.testbed.client().patch(&secret, "", &json!({"stringData": data})).map(drop)
+    }
+
     /// Waits until the Job that creates the topics finishes, and returns whether it succeeded, with its log.
     pub fn await_topics_job(&self) -> Result<(bool, String)> {
         self.await_job(self.topics_job_name()?)

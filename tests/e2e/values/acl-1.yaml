@@ -1,6 +1,7 @@
 # ACL 1.0, enabled by hand. The toolbox signs its requests as a user without any permission.
 mode: replicated
 version: 4.9.7
+acl: {enabled: false}
 namesrv: {replicas: 1}
 console: {enabled: false}
 broker:

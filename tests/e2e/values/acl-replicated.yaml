@@ -3,7 +3,6 @@ proxy: {enabled: true, replicas: 1}
 console: {enabled: false}
 topics: [{name: orders}, {name: payments}]
 acl:
-  enabled: true
   adminSecret: rocketmq-admin
   users:
   - name: orders

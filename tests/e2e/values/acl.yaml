@@ -18,7 +18,6 @@ topics:
 - {name: lite-pull}
 - {name: request}
 acl:
-  enabled: true
   adminSecret: rocketmq-admin
   users:
   - {name: no-rules, secret: orders-account}

@@ -1,5 +1,6 @@
 # What is pasted into the page, whose commands are then typed into a shell: one broker and one name server.
 version: 4.9.7
+acl: {enabled: false}
 namesrv:
   replicas: 1
   jvm:

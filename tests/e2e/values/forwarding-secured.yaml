@@ -1,7 +1,6 @@
 # The Go remoting client has no TLS, so servers accept both. Brokers and the Java clients use TLS.
 tls: {enabled: true, secret: rocketmq-tls, mode: preferred, verify: true}
 acl:
-  enabled: true
   adminSecret: rocketmq-admin
   users:
   - name: orders

@@ -183,7 +183,6 @@ pub(super) fn check_anonymous_rejected(release: &Release) -> Result<()> {
 }
 
 /// Checks that NetworkPolicies expose only client ports.
-/// This matters because ACL does not protect name servers, controllers or replication.
 fn check_exposed_ports(release: &Release) -> Result<()> {
     let unrelated_pod = release.testbed.network.add_pod("stranger")?;
     // Port 10912 is the brokers' replication port.
@@ -200,13 +199,15 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
 /// The components and ports to which clients connect over TLS.
 const TLS_SERVER_PORTS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
-/// Writes a new certificate into the Secret volumes, as the kubelet would.
+/// Puts a new certificate into the Secret, and waits until the kubelet has updated every server's files.
 pub(super) fn install_certificate(release: &Release, secret_data: &Value) -> Result<()> {
+    let files = json!({"tls.crt": secret_data["tls.crt"], "tls.key": secret_data["tls.key"]});
+    release.update_secret(TLS_SECRET_NAME, &files)?;
     for pod in ["broker", "namesrv", "proxy"].iter().flat_map(|component| release.pods(component)) {
         let dir = pod.snapshot().volumes.get("certificate").cloned().context("a server without a certificate")?;
-        for name in ["tls.crt", "tls.key"] {
-            std::fs::write(dir.join(name), secret_data[name].as_str().unwrap_or_default())?;
-        }
+        wait_for(&format!("new certificate in {}", pod.name), 2 * WAIT_TIMEOUT, || {
+            Ok((files["tls.key"] == std::fs::read_to_string(dir.join("tls.key"))?).then_some(()))
+        })?;
     }
     Ok(())
 }

@@ -36,9 +36,9 @@ struct Case {
 
 const CASES: [Case; 4] = [
     Case { settings: "mode=replicated", waits_for_replicas: true, spins: false },
-    Case { settings: "mode=dledger,version=4.9.7", waits_for_replicas: true, spins: false },
-    Case { settings: "mode=replicated,version=4.9.7", waits_for_replicas: false, spins: false },
-    Case { settings: "mode=controller,agent.enabled=false", waits_for_replicas: false, spins: true },
+    Case { settings: "mode=dledger,version=4.9.7,acl.enabled=false", waits_for_replicas: true, spins: false },
+    Case { settings: "mode=replicated,version=4.9.7,acl.enabled=false", waits_for_replicas: false, spins: false },
+    Case { settings: "mode=controller,agent.enabled=false,acl.enabled=false", waits_for_replicas: false, spins: true },
 ];
 
 const OUTAGE: Duration = Duration::from_secs(15);

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 
 use super::gaps::{log_note, median};
-use super::harness::{BROKER_GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness, OPEN};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::report::assertion::{Assertion, combine_checks};
@@ -66,7 +66,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Installs a cluster, and returns its rates per second in the order of [`BUDGETS`].
 fn measure_cluster(harness: &mut Harness, has_agent: bool, measured: &mut Measurements) -> Result<[f64; 5]> {
-    let settings = format!("{SETTINGS},agent.enabled={has_agent}");
+    // The agent has its own ACL provider, whose cost `acl-throughput` measures.
+    let settings = format!("{SETTINGS},{OPEN},agent.enabled={has_agent}");
     let release = harness.install_dedicated_cluster("agent-cost", &["--set", &settings], measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // A consumer finds a retry topic that is created later only at its next rebalance.

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 
 use super::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, run_in_toolbox};
 use super::gaps::{MAX_UNTUNED_SEND_GAP, disconnect_master};
-use super::harness::{BROKER_GROUP, Harness, THREE_NODES_ARGS, await_cluster_ready, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, OPEN, THREE_NODES_ARGS, await_cluster_ready, check_smoke_test};
 use super::topics::{await_topics_created, check_queue_count};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
@@ -33,7 +33,7 @@ const SETTINGS: &str = "agent.enabled=false,groups[0].name=billing";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", SETTINGS];
+    let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml", "--set", SETTINGS, "--set", "acl.sync=create"];
     let release = Release::prepare(&harness.testbed, "stock", &arguments, |_| Ok(()))?;
     add_password_secrets(&release)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
@@ -96,14 +96,15 @@ fn check_updates_keep_settings(release: &Release) -> Result<()> {
 
 fn run_other_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let arguments = ["--set", SETTINGS, "--set", "mode=standalone,topics[0].name=orders,topics[1].name=payments"];
+    let arguments =
+        ["--set", SETTINGS, "--set", OPEN, "--set", "mode=standalone,topics[0].name=orders,topics[1].name=payments"];
     let standalone = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "standalone", &arguments))?;
     await_topics_created(&standalone)?;
     check_updates_keep_settings(&standalone)?;
     harness.delete_release(&standalone)?;
     for (mode, version) in [("dledger", "4.9.7"), ("replicated", "5.5.0")] {
         let settings = format!(
-            "mode={mode},version={version},agent.enabled=false,metrics.exporter=null,\
+            "mode={mode},version={version},agent.enabled=false,{OPEN},metrics.exporter=null,\
              topics[0].name=orders,topics[0].queues=6,groups[0].name=billing"
         );
         let arguments = [THREE_NODES_ARGS, &["--set", &settings]].concat();

@@ -56,7 +56,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     // To the broker, a connection that falls silent after one heartbeat equals one that a network fault has left open.
     let address = release.with_admin_client(|cluster| cluster.resolve_address(&master))?;
-    let _dead_connection = heartbeat(&client_id, topic).send_and_keep_open(address, TIMEOUT)?;
+    let heartbeat = heartbeat(&client_id, topic).signed_by(release.administrator()?.as_ref());
+    let _dead_connection = heartbeat.send_and_keep_open(address, TIMEOUT)?;
     let begin = Instant::now();
     sleep(REBALANCE_INTERVAL);
     let sent = driver.send(topic, MESSAGE_COUNT, Duration::ZERO, TIMEOUT)?;

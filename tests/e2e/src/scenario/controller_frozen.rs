@@ -22,7 +22,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 /// Also covers the topics Job and the proxies of a cluster with TLS and without the agent.
-const TLS_ARGUMENTS: [&str; 4] = ["-f", "examples/accounts.yaml", "--set", "agent.enabled=false"];
+const TLS_ARGUMENTS: [&str; 4] = ["-f", "examples/accounts.yaml", "--set", "agent.enabled=false,acl.sync=create"];
 
 /// Also covers binary headers: these brokers become ready only if the agent can read them.
 const PLAIN_ARGUMENTS: [&str; 2] = ["--set", "broker.jvm.options[0]=-Drocketmq.serialize.type=ROCKETMQ"];

@@ -125,7 +125,7 @@ impl GuideRunner<'_> {
         let rules = json!([{"topic": "*"}, {"group": "*", "allow": "sub"}]);
         let user = |name: &&str| json!({"name": name, "secret": format!("{name}-account"), "rules": rules});
         let users: Vec<Value> = users.iter().map(user).collect();
-        let acl = json!({"enabled": true, "adminSecret": admin_secret, "users": users});
+        let acl = json!({"adminSecret": admin_secret, "users": users});
         let rest =
             "topics: [{name: orders}, {name: payments}]\ntls: {enabled: true, secret: rocketmq-tls, verify: true}\n";
         // The Dashboard's image cannot run here, so the guide would wait for its restart in vain.

@@ -8,10 +8,9 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use nix::unistd::Pid;
 
-use super::accounts::{ORDERS_PASSWORD, add_password_secrets};
 use super::applications::{Applications, DELIVERY_TIMEOUT};
 use super::gaps::log_note;
-use super::harness::{Harness, await_cluster_ready};
+use super::harness::Harness;
 use super::processes::{main_process, numbered_entries, sidecar_jvms};
 use super::traffic::{ClientKind, unix_millis};
 use super::workload::{Client, Part, Workload};
@@ -42,7 +41,7 @@ const WORKLOAD: Workload = Workload(&[
 const SEND_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Restores the default sizes of the store's files, because a broker holds a buffer for each file.
-const SETTINGS: &str = "acl.enabled=true,acl.sync=prune,proxy.replicas=1,broker.jvm.direct=null,broker.jvm.heap=384Mi,\
+const SETTINGS: &str = "acl.sync=prune,proxy.replicas=1,broker.jvm.direct=null,broker.jvm.heap=384Mi,\
     broker.resources.limits.memory=16Gi,broker.config.mappedFileSizeCommitLog=null,broker.config.maxHashSlotNum=null,\
     broker.config.maxIndexNum=null";
 
@@ -71,14 +70,10 @@ struct Series {
 }
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    harness.delete_shared_cluster()?;
     let declaration = WORKLOAD.declaration();
     let arguments = ["-f", "tests/e2e/values/chaos.yaml", "--set-json", &declaration, "--set", SETTINGS];
-    let release = Release::prepare(&harness.testbed, "endurance", &arguments, |_| Ok(()))?;
-    add_password_secrets(&release)?;
-    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-    await_cluster_ready(&release, measured)?;
-    let credentials = ["orders", ORDERS_PASSWORD];
+    let release = harness.install_dedicated_cluster("endurance", &arguments, measured)?;
+    let credentials = release.application_credentials()?;
     let java = ClientKind::with_defaults_as(&release, credentials);
     let mut applications = Applications::start_with(&release, WORKLOAD, &java, credentials, SEND_INTERVAL)?;
 

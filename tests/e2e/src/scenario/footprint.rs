@@ -34,7 +34,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-const ACL_TLS_VALUES: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
+const ACL_TLS_VALUES: &str = "acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
 
 /// The peak RSS budget of one coordinator sidecar.
 const MAX_SIDECAR_MEBIBYTES: u64 = 96;
@@ -55,7 +55,6 @@ const CPU_CLOCK_TICK: Duration = Duration::from_millis(10);
 /// Checks the coordinator sidecars in four phases: warm-up, CPU measurement, full load and CPU starvation.
 /// No phase may cause an election or a restart.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    // The harness has no ACL user, so the topics Job creates the topics.
     // There is one topic for the steady client, and one for each full-speed producer.
     let names: Vec<String> = (0..=PRODUCER_COUNT).map(|number| format!("load-{number}")).collect();
     let declared = format!("topics={}", names.iter().map(|name| json!({"name": name})).collect::<serde_json::Value>());

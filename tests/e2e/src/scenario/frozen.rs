@@ -84,6 +84,7 @@ fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Res
                         .with_field("namespace", format!("{namespace} {BROKER_GROUP}"))
                         .with_field("key", master)
                         .with_field("value", timestamp.to_string())
+                        .signed_by(release.administrator()?.as_ref())
                         .send(*server, COORDINATOR_REACTION_TIME)?;
                 }
                 Ok(())

@@ -6,7 +6,7 @@ use anyhow::Result;
 use serde_json::Value;
 
 use super::controllers::leader_controller;
-use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use super::traffic::{ClientKind, MAX_SEND_GAP, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::progress::log_progress;
@@ -98,7 +98,8 @@ fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -
 /// Measures the pauses in sending with and without `rmq`'s failover tuning.
 fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
-    let untuned = Release::install_modified(&harness.testbed, "stock", &["--set", "agent.enabled=false"], |objects| {
+    let stock = ["--set", "agent.enabled=false", "--set", OPEN];
+    let untuned = Release::install_modified(&harness.testbed, "stock", &stock, |objects| {
         remove_failover_tuning(objects);
         Ok(())
     })?;

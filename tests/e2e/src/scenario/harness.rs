@@ -23,6 +23,14 @@ pub const THREE_NODES_ARGS: &[&str] = &["-f", "examples/three-nodes.yaml", "--se
 /// Additional values for controller mode on RocketMQ 5, which has the default ACL and no exporter.
 pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null,acl=null"];
 
+/// The `--set` value for a cluster without ACL. RocketMQ 4.9 needs it.
+pub const OPEN: &str = "acl.enabled=false";
+
+/// Returns the `--set` value that selects a mode. `dledger` runs RocketMQ 4.9, so that cluster is open.
+pub fn mode_settings(mode: &str) -> String {
+    if mode == "dledger" { format!("mode={mode},{OPEN}") } else { format!("mode={mode}") }
+}
+
 /// The name of the first broker group.
 pub const BROKER_GROUP: &str = "rocketmq-broker";
 

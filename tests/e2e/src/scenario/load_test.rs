@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 
 use super::guide::{GuideSession, NAMESPACE};
 use super::harness::{Harness, await_cluster_ready};
-use super::{ROCKETMQ_5, RunTier, Scenario, accounts};
+use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::manifest::small_values_path;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -20,11 +20,10 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let small = std::fs::read_to_string(small_values_path(&harness.testbed.tools))?;
-    for acl in ["{enabled: false}", "{enabled: true, adminSecret: rocketmq-admin}"] {
+    for acl in ["{enabled: false}", "{}"] {
         let guide = GuideSession::open(&harness.testbed, "docs/sizing.md")?;
         harness.testbed.create_namespace(NAMESPACE)?;
         let release = guide.write_values(&format!("{small}console: {{enabled: false}}\nacl: {acl}\n"))?;
-        accounts::add_password_secrets(&release)?;
         release.apply(&release.objects)?;
         await_cluster_ready(&release, measured)?;
         let printed = guide.step_output("load-test")?;

@@ -269,6 +269,8 @@ pub const ALL: &[&Scenario] = &[
     &load_balancers::SCENARIO,
     &host_network::SCENARIO,
     &accounts::SCENARIO,
+    &acl::defaults::SCENARIO,
+    &acl::careless::SCENARIO,
     &acl::matrix::SCENARIO,
     &acl::matrix::EACH_VERSION,
     &acl::matrix::WHILE_FORWARDING,

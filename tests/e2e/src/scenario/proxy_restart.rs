@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::accounts::{self, ORDERS_PASSWORD};
+use super::accounts;
 use super::applications::{Applications, DELIVERY_TIMEOUT};
 use super::gaps::log_note;
 use super::harness::Harness;
@@ -36,7 +36,7 @@ const WORKLOAD: Workload = Workload(&[
     Part(Client::Node, KINDS),
 ]);
 
-const SETTINGS: &str = "acl.enabled=true,tls.enabled=true,tls.issuer=company,proxy.replicas=1,\
+const SETTINGS: &str = "tls.enabled=true,tls.issuer=company,proxy.replicas=1,\
     broker.jvm.direct=null,broker.resources.limits.memory=8Gi";
 
 /// The time that docs/clients.md states, from a ready proxy to each consumer's next message.
@@ -51,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let declaration = WORKLOAD.declaration();
     let arguments = ["-f", "tests/e2e/values/chaos.yaml", "--set-json", &declaration, "--set", SETTINGS];
     let (release, authority) = accounts::install(harness, &arguments, measured)?;
-    let credentials = ["orders", ORDERS_PASSWORD];
+    let credentials = release.application_credentials()?;
     let secured = ClientKind::Secured { credentials, ca_bundle: authority.certificate_pem()? };
     let mut applications =
         Applications::start_with(&release, WORKLOAD, &secured, credentials, Duration::from_millis(500))?;

@@ -143,14 +143,16 @@ fn prepare_stores(stateful_set: &mut Value, cases: &[Case]) {
     store["emptyDir"] = json!({"medium": "Memory", "sizeLimit": "256Mi"});
     let branches: Vec<String> = cases.iter().map(|case| format!("rocketmq-{}) {};;", case.pod, case.script)).collect();
     let script = format!("cd /store; case $POD in {} esac; true", branches.concat());
-    pod["initContainers"] = json!([{
+    let fault = json!({
         "name": "fault",
         "image": pod["containers"][0]["image"],
         "command": ["bash", "-c", script],
         "env": [{"name": "POD", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}}],
         "securityContext": pod["containers"][0]["securityContext"],
         "volumeMounts": [{"name": "store", "mountPath": "/store"}],
-    }]);
+    });
+    let others = pod["initContainers"].as_array().cloned().unwrap_or_default();
+    pod["initContainers"] = [vec![fault], others].concat().into();
 }
 
 fn check_case(release: &Release, case: &Case, measured: &mut Measurements) -> Result<()> {

@@ -114,7 +114,7 @@ const CASES: &[FailureCase] = &[
     },
     FailureCase {
         name: "dledger",
-        source: Rmq(&["--set", "mode=dledger,version=4.9.7"]),
+        source: Rmq(&["--set", "mode=dledger,version=4.9.7,acl.enabled=false"]),
         broker_count: 3,
         failures: &[NodeOfMaster, TwoNodes],
     },

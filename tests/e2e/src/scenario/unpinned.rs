@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::guide::{GuideSession, NAMESPACE, values_arguments};
-use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use super::helm::CHART;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, upgrade};
@@ -37,7 +37,7 @@ const SETTINGS: &str = "namesrv.replicas=1,controller.replicas=1,console.enabled
 const REJECTION: &str = "volumeClaimTemplates";
 const RESTART_TIMEOUT: Duration = Duration::from_mins(5);
 
-/// The same values, rendered by the old and by the current `rmq`.
+/// The same values, rendered by the old and by the current `rmq`. The cluster stays open.
 pub(super) struct Upgrade {
     pub(super) old_manifests: String,
     pub(super) old: Release,
@@ -47,7 +47,7 @@ pub(super) struct Upgrade {
 impl Upgrade {
     /// Creates the namespace, but applies nothing.
     pub(super) fn prepare(testbed: &Arc<Testbed>) -> Result<Self> {
-        let new = Release::prepare(testbed, NAMESPACE, &["--set", SETTINGS], |_| Ok(()))?;
+        let new = Release::prepare(testbed, NAMESPACE, &["--set", SETTINGS, "--set", OPEN], |_| Ok(()))?;
         let old_manifests = fs::read_to_string(testbed.tools.project.join(OLD_MANIFESTS))?;
         let old = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &old_manifests)?);
         Ok(Self { old_manifests, old, new })

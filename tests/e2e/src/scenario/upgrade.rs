@@ -1,4 +1,4 @@
-//! Upgrades a cluster from the manifests of an older `rmq` to the current ones, under load.
+//! Upgrades a cluster from the manifests of an older `rmq` to the current ones, under load. It stays open.
 
 use std::fs;
 use std::net::SocketAddr;
@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::change::apply_under_load;
 use super::guide::GuideSession;
-use super::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use super::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use super::helm::CHART;
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::helm::{Helm, parse_objects};
@@ -88,7 +88,8 @@ fn run(
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     // Render the current manifests without applying them, because the old ones are installed first.
-    let release = Release::prepare(testbed, NAMESPACE, &[arguments, &["--set", PIN]].concat(), |_| Ok(()))?;
+    let release =
+        Release::prepare(testbed, NAMESPACE, &[arguments, &["--set", PIN, "--set", OPEN]].concat(), |_| Ok(()))?;
     let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
     match helm {
         Some(helm) => Assertion::Helm.label_error(install(helm, &release, &old))?,

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::guide::{GuideSession, NAMESPACE};
-use super::harness::{BROKER_GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness, OPEN};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest;
@@ -40,10 +40,12 @@ fn change_rocketmq_version(
     measured: &mut Measurements,
     [before, after]: [&str; 2],
 ) -> Result<()> {
-    let release = harness.install_dedicated_cluster(NAMESPACE, &["--set", &format!("version={before}")], measured)?;
+    // RocketMQ 5.2.0 has no ACL that rmq supports.
+    let release =
+        harness.install_dedicated_cluster(NAMESPACE, &["--set", &format!("version={before},{OPEN}")], measured)?;
     let guide = GuideSession::open(&harness.testbed, "docs/guides/upgrade.md")?;
     let small = fs::read_to_string(manifest::small_values_path(&harness.testbed.tools))?;
-    fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\n{small}"))?;
+    fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\nacl: {{enabled: false}}\n{small}"))?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;

@@ -13,6 +13,7 @@ use super::survives::{PAUSE_TOLERANCE, SurvivesPrediction, run_rmq_survives};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::control_plane::nodes::{Heartbeats, Node};
+use crate::manifest;
 use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -39,6 +40,7 @@ const PLACEMENT_VALUES: &str =
     "broker.groups=2,proxy.enabled=true,proxy.replicas=3,console.enabled=false,toolbox.enabled=false";
 const WORKLOAD_COUNT: usize = 4;
 const REPLICAS: usize = 3;
+const COMPONENT: &str = "app.kubernetes.io/component";
 
 /// An image that the simulated kubelet cannot pull. Its Pods are scheduled, but start no JVM.
 const UNAVAILABLE_IMAGE: &str = "apache/rocketmq-exporter:unavailable";
@@ -114,7 +116,7 @@ fn check_proxies_without_a_zone(release: &Release, zones: &BTreeMap<&str, &str>)
         let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
         client.patch(&node, "", &json!({"spec": {"taints": [{"key": "outage", "effect": "NoSchedule"}]}}))?;
     }
-    let deployment = release.objects.iter().find(|object| object["kind"] == "Deployment").context("no proxies")?;
+    let deployment = manifest::find(&release.objects, "Deployment", "rocketmq-proxy")?;
     // No proxy becomes ready here, so the old ones must not hold up the new ones.
     let change = json!({"spec": {
         "replicas": PROXIES,
@@ -141,10 +143,6 @@ fn check_proxies_without_a_zone(release: &Release, zones: &BTreeMap<&str, &str>)
         client.patch(&node, "", &json!({"spec": {"taints": null}}))?;
     }
     Ok(())
-}
-
-fn is_proxy(pod: &Value) -> bool {
-    pod["metadata"]["labels"]["app.kubernetes.io/component"] == "proxy"
 }
 
 /// Disconnects the master's zone under load, in a cluster with one node per zone.
@@ -203,14 +201,14 @@ fn install_without_containers(testbed: &Arc<Testbed>, namespace: &str, arguments
     Ok(release)
 }
 
-/// Waits until each workload but the proxies has `scheduled` Pods on nodes, and a topology spread constraint blocks its other Pods.
+/// Waits until each StatefulSet has `scheduled` Pods on nodes, and a topology spread constraint blocks its other Pods.
 fn await_placement(release: &Release, zones: &BTreeMap<&str, &str>, scheduled: usize) -> Result<Placement> {
     let (mut placement, mut reasons) = (Placement::new(), Vec::new());
     let settled = wait_for(&format!("{scheduled} scheduled Pods per workload"), Duration::from_mins(1), || {
         (placement, reasons) = (Placement::new(), Vec::new());
         for pod in release.testbed.client().list("v1", "Pod", Some(&release.namespace))? {
             let workload = pod["metadata"]["ownerReferences"][0]["name"].as_str().context("a Pod has no owner")?;
-            if is_proxy(&pod) {
+            if !["namesrv", "controller", "broker"].map(Value::from).contains(&pod["metadata"]["labels"][COMPONENT]) {
                 continue;
             }
             match pod["spec"]["nodeName"].as_str().and_then(|node| zones.get(node)) {

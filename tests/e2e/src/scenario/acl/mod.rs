@@ -1,6 +1,8 @@
 //! Tests the ACL provider: which requests it denies, which clients keep working, and how it is rolled out.
 
+pub mod careless;
 pub mod clients;
+pub mod defaults;
 pub mod matrix;
 pub mod new_brokers;
 pub mod ports;

@@ -16,7 +16,7 @@ use crate::rocketmq::cluster::Cluster;
 use crate::rocketmq::remoting::{ErrorResponse, Request, RequestCode};
 use crate::scenario::accounts::add_password_secrets;
 use crate::scenario::controllers::{CLUSTER_NAME, CONTROLLER_PORT, group_state, leader_controller};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups, check_smoke_test};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_groups, check_smoke_test};
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, status, upgrade};
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -43,7 +43,7 @@ pub const GUESTS: Scenario = Scenario {
     ..UPGRADED
 };
 
-const ACL: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,console.enabled=false";
+const ACL: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,networkPolicy.enabled=false,console.enabled=false";
 const TIMEOUT: Duration = Duration::from_secs(5);
 const ROUTE_TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -135,7 +135,7 @@ fn run_upgrade(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
     let stranger = testbed.network.add_pod("stranger")?;
     ensure_access(&old, &stranger, "controller", true)?;
 
-    let release = release.upgrade(&["--set", upgrade::PIN])?;
+    let release = release.upgrade(&["--set", upgrade::PIN, "--set", "networkPolicy.enabled=false"])?;
     faults::await_all_rollouts(&release)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     ensure_access(&release, &stranger, "controller", false)?;
@@ -179,7 +179,7 @@ fn run_guests(harness: &mut Harness, measured: &mut Measurements) -> Result<()> 
         "mode=standalone,console.enabled=false,clusterName=billing,namesrv.replicas=0,topics[0].name=invoices";
     let mut guest = Release::prepare(&harness.testbed, "billing", &[], |_| Ok(()))?;
     guest.name = "billing";
-    let guest = guest.upgrade(&["--set", &format!("{settings},{},{}", join(0), join(1))])?;
+    let guest = guest.upgrade(&["--set", &format!("{OPEN},{settings},{},{}", join(0), join(1))])?;
     await_guest_routes(&host, 2)?;
     faults::await_all_rollouts(&host)?;
 
@@ -199,6 +199,7 @@ fn run_guests(harness: &mut Harness, measured: &mut Measurements) -> Result<()> 
 
     // The same administrator needs no entry.
     add_password_secrets(&guest)?;
+    faults::await_all_rollouts(&guest.upgrade(&["--set", ACL, "--set", "acl.enforce=false"])?)?;
     let guest = guest.upgrade(&["--set", ACL])?;
     await_guest_routes(&host, 2)?;
     harness.delete_release(&guest)?;

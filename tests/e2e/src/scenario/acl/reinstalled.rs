@@ -35,7 +35,6 @@ proxy: {enabled: true, replicas: 1}
 console: {enabled: false}
 topics: [{name: orders}]
 acl:
-  enabled: true
   adminSecret: rocketmq-admin
   users: [{name: orders, secret: orders-account, rules: [{topic: orders}]}]
 ";
@@ -106,22 +105,17 @@ fn ensure_access(release: &Release, accepted: &[Account], rejected: &[Account]) 
     Ok(())
 }
 
-/// This kubelet does not refresh the files of a running Pod, so the test does.
 fn restore_secret(release: &Release, guide: &GuideSession) -> Result<()> {
     let sync = release.pods("acl-sync").pop().context("no sync")?;
-    let password = sync.snapshot().volumes.get("passwords").context("no passwords")?.join("ADMIN/password");
     let await_readiness = |is_ready: bool| {
         wait_for("the sync's readiness", CHANGE_TIMEOUT, || Ok((sync.snapshot().is_ready == is_ready).then_some(())))
     };
-    fs::write(&password, "changed in place")?;
+    release.update_secret("rocketmq-admin", &json!({"password": "changed in place"}))?;
     await_log(release, "administrator's Secret has changed", CHANGE_TIMEOUT)?;
     await_readiness(false)?;
 
     guide.shell.run("kubectl -n mq delete secret rocketmq-admin", EXIT_SUCCESS)?;
-    fs::remove_file(&password)?;
     await_log(release, "administrator's Secret is missing", CHANGE_TIMEOUT)?;
     guide.run_steps(&["restore-administrator"])?;
-    let restored = "kubectl -n mq get secret rocketmq-admin -o jsonpath={.data.password} | base64 -d";
-    fs::write(&password, guide.shell.run(restored, EXIT_SUCCESS)?)?;
     await_readiness(true)
 }

@@ -8,7 +8,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, check_anonymous_rejected};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, status, topics};
 use crate::testbed::BROKERS_PER_GROUP;
@@ -33,7 +33,7 @@ pub const ENABLED: Scenario = Scenario {
     description: "ACL is enabled on a running cluster in the steps of docs/security.md; no message is lost",
     run: |harness, measured| {
         let release = prepare(harness)?;
-        let old = release.upgrade(&["--set", "acl.enabled=false"])?;
+        let old = release.upgrade(&["--set", OPEN])?;
         roll_out(&old, &release, &["acl.enforce=false", "acl.enforce=true"], measured)?;
         harness.delete_release(&release)
     },

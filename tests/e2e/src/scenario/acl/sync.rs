@@ -170,14 +170,7 @@ fn change_user<'a>(installer: &'a Installer, measured: &mut Measurements) -> Res
     await_access(&clients, [false, true], "narrowed rule", measured)?;
     faults::await_all_rollouts(release)?;
 
-    let secret =
-        json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "billing-account", "namespace": NAMESPACE}});
-    release.testbed.client().patch(&secret, "", &json!({"stringData": {"password": RENEWED_BILLING[1]}}))?;
-    // This kubelet does not refresh the files of a running Pod.
-    for pod in release.pods("acl-sync") {
-        let volume = pod.snapshot().volumes.get("passwords").cloned().context("no volume of passwords")?;
-        std::fs::write(volume.join("billing-account/password"), RENEWED_BILLING[1])?;
-    }
+    release.update_secret("billing-account", &json!({"password": RENEWED_BILLING[1]}))?;
     await_access(&clients, [false, false], "old password", measured)?;
     drop(clients);
     let renewed = connect(release, RENEWED_BILLING)?;

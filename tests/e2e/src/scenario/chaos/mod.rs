@@ -14,12 +14,11 @@ use anyhow::{Context, Result};
 use fastrand::Rng;
 use serde_json::json;
 
-use super::accounts::{self, ORDERS_PASSWORD};
 use super::aging::{self, IdleTopics};
 use super::applications::Applications;
 use super::controllers::elect;
 use super::gaps::log_note;
-use super::harness::{Harness, await_groups};
+use super::harness::{Harness, OPEN, await_groups};
 use super::traffic::{ClientKind, unix_millis};
 use super::{faults, processes};
 use crate::helm::parse_objects;
@@ -89,7 +88,7 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
         idle.ensure_delivered().context("the backlog from before the upgrade")?;
     }
     let mut injector =
-        Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.is_secured };
+        Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.forwards };
     let injected = inject_all(&mut injector, &mut applications, &mut idle, profile, seed, measured);
 
     // The history also helps to explain a cluster that has not recovered.
@@ -111,7 +110,7 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
 fn age<'a>(release: &'a Release, profile: &Profile) -> Result<IdleTopics<'a>> {
     let abandons = profile.released.is_some_and(|released| released.can_age);
     let topics: Vec<_> = IDLE_TOPICS.into_iter().chain(abandons.then_some(ABANDONED_TOPIC)).collect();
-    let mut idle = IdleTopics::create(release, &java_client(release, profile), &topics)?;
+    let mut idle = IdleTopics::create(release, &ClientKind::with_defaults(release)?, &topics)?;
     if abandons {
         idle.send(ABANDONED_TOPIC, WAKING_COUNT)?;
     }
@@ -151,18 +150,16 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     if profile.can_age() {
         arguments.extend(aging.iter().map(String::as_str));
     }
-    if profile.is_secured {
-        arguments.extend(["--set", "acl.enabled=true,broker.rollout.forward=true"]);
+    if profile.forwards {
+        arguments.extend(["--set", "broker.rollout.forward=true"]);
     }
     if profile.released.is_some() {
-        arguments.extend(["--set", super::upgrade::PIN]);
+        arguments.extend(["--set", super::upgrade::PIN, "--set", OPEN]);
     }
     if !profile.settings.is_empty() {
         arguments.extend(["--set", profile.settings]);
     }
-    let release = Release::prepare(&harness.testbed, "chaos", &arguments, |_| Ok(()))?;
-    accounts::add_password_secrets(&release)?;
-    Ok(release)
+    Release::prepare(&harness.testbed, "chaos", &arguments, |_| Ok(()))
 }
 
 /// Returns the released manifests in the namespace of `release`. Does not apply them.
@@ -183,23 +180,15 @@ fn install(release: &Release, profile: &Profile, measured: &mut Measurements) ->
     await_groups(release, profile.groups, BROKERS_PER_GROUP, measured)
 }
 
-fn credentials(profile: &Profile) -> [&'static str; 2] {
-    if profile.is_secured { ["orders", ORDERS_PASSWORD] } else { ["", ""] }
-}
-
-fn java_client(release: &Release, profile: &Profile) -> ClientKind {
-    ClientKind::with_defaults_as(release, credentials(profile))
-}
-
 /// Starts the clients, and reports the load once all of them send.
 fn start_applications<'a>(
     release: &'a Release,
     profile: &Profile,
     measured: &mut Measurements,
 ) -> Result<Applications<'a>> {
-    let java = java_client(release, profile);
+    let (java, credentials) = (ClientKind::with_defaults(release)?, release.application_credentials()?);
     let mut applications =
-        Applications::start_with(release, profile.workload, &java, credentials(profile), profile.send_interval)?;
+        Applications::start_with(release, profile.workload, &java, credentials, profile.send_interval)?;
     await_recovery(release, profile, &mut applications)?;
 
     std::thread::sleep(profile.warm_up);

@@ -32,11 +32,11 @@ pub const SHORT: Scenario = Scenario {
 
 pub const SECURED: Scenario = Scenario {
     name: "chaos-secured",
-    description: "`chaos` with every kind of fault, ACL and forwarding",
+    description: "`chaos` with every kind of fault, and forwarding",
     run: |harness, measured| {
         // With ACL, the usual load leaves two cores no time to start a broker.
         let send_interval = Duration::from_secs(1);
-        let profile = Profile { deck: plan::full_deck(), is_secured: true, send_interval, ..Profile::default() };
+        let profile = Profile { deck: plan::full_deck(), forwards: true, send_interval, ..Profile::default() };
         run(harness, &profile, measured)
     },
     ..SHORT
@@ -225,9 +225,9 @@ pub(super) struct Profile {
     pub(super) groups: &'static [&'static str],
     /// An additional `--set` argument.
     pub(super) settings: &'static str,
-    /// Enables ACL, and starts with forwarding.
-    pub(super) is_secured: bool,
-    /// Installs these manifests, and upgrades them before the first fault.
+    /// Starts with forwarding.
+    pub(super) forwards: bool,
+    /// Installs these manifests, and upgrades them before the first fault. The cluster stays open.
     pub(super) released: Option<Released>,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
     pub(super) soak: Option<Soak>,
@@ -268,7 +268,7 @@ impl Default for Profile {
             workload: USUAL_CLIENTS,
             groups: &[BROKER_GROUP],
             settings: "",
-            is_secured: false,
+            forwards: false,
             released: None,
             soak: None,
             send_interval: Duration::from_millis(250),

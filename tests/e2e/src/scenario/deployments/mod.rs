@@ -47,14 +47,14 @@ pub(super) fn toolbox_output(release: &Release, command: &str) -> Result<String>
 }
 
 /// Sends [`MESSAGE_COUNT`] messages, and returns their journal.
-fn send_messages(traffic: &Traffic) -> Result<PathBuf> {
+pub(super) fn send_messages(traffic: &Traffic) -> Result<PathBuf> {
     traffic.await_first_message()?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, TIMEOUT)?;
     Assertion::InClusterSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     Ok(sent.file)
 }
 
-fn ensure_stored(traffic: &Traffic, journal: PathBuf, measured: &mut Measurements) -> Result<()> {
+pub(super) fn ensure_stored(traffic: &Traffic, journal: PathBuf, measured: &mut Measurements) -> Result<()> {
     let reconciliation = audit_topic(traffic.driver(), traffic.topic(), &[journal], TIMEOUT)?.reconciliation;
     measured.record_reconciliation(&reconciliation);
     Assertion::NothingLost.check(reconciliation.lost.is_empty(), || reconciliation.describe_lost())

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::{documented_values, traefik};
 use crate::release::Release;
 use crate::report::measured::Measurements;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use crate::scenario::shell::Shell;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults, topics};
@@ -33,7 +33,8 @@ pub const VERSION_4: Scenario = Scenario {
     tools: &[],
     run: |harness, measured| {
         harness.delete_shared_cluster()?;
-        let release = Release::install(&harness.testbed, "platform-4", &["--set", "mode=dledger,logs.format=json"])?;
+        let arguments = ["--set", "mode=dledger,logs.format=json", "--set", OPEN];
+        let release = Release::install(&harness.testbed, "platform-4", &arguments)?;
         await_cluster_ready(&release, measured)?;
         check_failover(&release, measured)?;
         harness.delete_release(&release)

@@ -33,7 +33,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let guide = GuideSession::open(&harness.testbed, PAGE)?;
     let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?
-        + "acl: {enabled: true, adminSecret: rocketmq-admin}\nconsole: {enabled: false}\n";
+        + "acl: {adminSecret: rocketmq-admin}\nconsole: {enabled: false}\n";
     fs::write(guide.shell.dir.join("maintenance.yaml"), guide.shell.read_code_block(PAGE, "step: maintenance")?)?;
     let original = guide.install_cluster(&values)?;
     add_password_secrets(&original)?;

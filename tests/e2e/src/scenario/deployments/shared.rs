@@ -20,11 +20,12 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const GUEST_GROUP: &str = "billing-broker";
+const GUESTS: &str = "namesrv.guests[0]=billing-members.billing.svc.cluster.local";
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    let host = Release::install(testbed, "mq", &["--set", SMALLEST])?;
+    let host = Release::install(testbed, "mq", &["--set", SMALLEST, "--set", GUESTS])?;
     await_groups(&host, &[BROKER_GROUP], 1, measured)?;
     let mut guest = Release::prepare(testbed, "billing", &[], |_| Ok(()))?;
     guest.name = "billing";
@@ -50,7 +51,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         status::expect_healthy(release, measured)?;
     }
     let restart_counts = faults::pod_restart_counts(&host);
-    let mut traffic = Traffic::connect_to_topic(&host, "invoices", &ClientKind::InCluster)?.start_workload()?;
+    let client = ClientKind::direct_user(&host, guest.application_credentials()?);
+    let mut traffic = Traffic::connect_to_topic(&host, "invoices", &client)?.start_workload()?;
     traffic.await_acknowledgements()?;
     traffic.record_fault("the second cluster's master is killed")?;
     let master = host.with_admin_client(|cluster| cluster.wait_for_master(GUEST_GROUP, None, TIMEOUT))?;

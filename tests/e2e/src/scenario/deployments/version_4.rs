@@ -9,7 +9,7 @@ use super::{MESSAGE_COUNT, TIMEOUT, ensure_stored, send_messages, toolbox_output
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups, check_smoke_test};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_groups, check_smoke_test};
 use crate::scenario::topics::await_topics_created;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::two_groups::BROKER_GROUPS;
@@ -36,7 +36,7 @@ fn run_replicated(harness: &mut Harness, measured: &mut Measurements) -> Result<
     for acknowledge in ["twoCopies", "oneCopy"] {
         let settings = format!(
             "mode=replicated,version=4.9.7,broker.groups=2,broker.replicas=2,broker.acknowledge={acknowledge},\
-             namesrv.replicas=1,console.enabled=false,topics[0].name=orders"
+             {OPEN},namesrv.replicas=1,console.enabled=false,topics[0].name=orders"
         );
         let release = Release::install(&harness.testbed, &acknowledge.to_lowercase(), &["--set", &settings])?;
         await_groups(&release, &BROKER_GROUPS, 2, measured)?;

@@ -18,7 +18,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::two_groups::BROKER_GROUPS;
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, faults};
@@ -120,11 +120,13 @@ impl<'a> Lifecycle<'a> {
         for group in BROKER_GROUPS {
             faults::await_healthy(&release, group, BROKERS_PER_GROUP)?;
         }
+        check_smoke_test(&release)?;
         Ok(Self { repository, deployer, values, claims: objects::claims(testbed)? })
     }
 
     fn run(&mut self, measured: &mut Measurements) -> Result<()> {
         let release = self.repository.guide.write_values(&self.values)?;
+        let secrets = objects::generated_secrets(self.testbed())?;
         let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
         traffic.await_acknowledgements()?;
 
@@ -149,6 +151,8 @@ impl<'a> Lifecycle<'a> {
         log_progress("the tool's object is deleted");
         self.deployer.delete()?;
         objects::await_no_pods(self.testbed())?;
+        let is_kept = !secrets.is_empty() && objects::generated_secrets(self.testbed())? == secrets;
+        Assertion::Persistence.check(is_kept, || format!("the tool has not kept the Secrets {secrets:?}"))?;
         measured.notes.push(format!("{} PVCs kept their UIDs", self.claims.len()));
         objects::ensure_claims(self.testbed(), &self.claims)
     }

@@ -32,6 +32,13 @@ pub(super) fn claims(testbed: &Testbed) -> Result<Uids> {
     uids(testbed, "v1", "PersistentVolumeClaim")
 }
 
+/// Omits the Secrets in which Helm stores its releases.
+pub(super) fn generated_secrets(testbed: &Testbed) -> Result<Uids> {
+    let mut secrets = uids(testbed, "v1", "Secret")?;
+    secrets.retain(|name, _| name.starts_with("rocketmq-"));
+    Ok(secrets)
+}
+
 pub(super) fn ensure_claims(testbed: &Testbed, expected: &Uids) -> Result<()> {
     let live = claims(testbed)?;
     Assertion::Persistence
@@ -64,5 +71,8 @@ pub(super) fn await_agent_replaced(testbed: &Testbed) -> Result<()> {
 }
 
 pub(super) fn await_no_pods(testbed: &Testbed) -> Result<()> {
-    wait_for("end of all Pods", SYNC_TIMEOUT, || Ok(testbed.kubelet.pods(NAMESPACE).is_empty().then_some(())))
+    wait_for("end of all Pods", SYNC_TIMEOUT, || {
+        // The smoke test is not in the repository.
+        Ok(testbed.kubelet.pods(NAMESPACE).iter().all(|pod| pod.name.contains("smoke-test")).then_some(()))
+    })
 }

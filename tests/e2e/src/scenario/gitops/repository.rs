@@ -97,9 +97,12 @@ impl<'a> Repository<'a> {
     }
 }
 
-/// Changes the agent's name, and the hashes that depend on it: in the topics Job's name and in the chart's version.
+/// Changes the agent's name, and the hashes that depend on it: in the Jobs' names and in the chart's version.
 fn rename_agent(text: &str, agent: &str) -> String {
-    text.replace(agent, EARLIER_AGENT).replace("rocketmq-topics-", "rocketmq-topics-0").replace("0.1.0+", "0.1.0+0")
+    text.replace(agent, EARLIER_AGENT)
+        .replace("rocketmq-topics-", "rocketmq-topics-0")
+        .replace("rocketmq-secrets-", "rocketmq-secrets-0")
+        .replace("0.1.0+", "0.1.0+0")
 }
 
 /// Edits the rendered files in `dir`, so that they look like those of `build`.

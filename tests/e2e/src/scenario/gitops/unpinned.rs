@@ -39,7 +39,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault("the upgrade is committed without the pin")?;
     let pinned = small_values(testbed, 1)?
         .replace("namesrv:\n", "namesrv:\n  replicas: 1\n")
-        .replace("controller:\n", "controller:\n  replicas: 1\n");
+        .replace("controller:\n", "controller:\n  replicas: 1\n")
+        + "acl: {enabled: false}\n";
     repository.push(&pinned.replace(UNPROTECTED, ""), Build::Current)?;
     argo_cd.notify()?;
     argo_cd.await_rejection()?;

@@ -9,14 +9,14 @@ use anyhow::{Context, Result};
 
 use super::CHART;
 use crate::helm::{Helm, export_chart};
-use crate::process::wait_for;
+use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
 use crate::scenario::harness::{self, BROKER_GROUP, Harness, THREE_NODES_ARGS};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::scenario::{RunTier, Scenario};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
 use crate::testbed::Testbed;
 use crate::tools::Tool;
 
@@ -24,30 +24,39 @@ pub const SCENARIO: Scenario = Scenario {
     name: "helm-boot",
     description: "a cluster that Helm 3 or 4 installs starts, passes helm test, and keeps its messages when reinstalled",
     tier: RunTier::All,
-    tools: &[Tool::Helm],
+    tools: &[ROCKETMQ_5, Tool::Helm],
     run,
 };
 
 const MESSAGE_COUNT: u32 = 500;
 
+/// Empty values, without RocketMQ Dashboard, whose image the testbed cannot run.
+const DEFAULTS: &[&str] = &["--set", "console.enabled=false"];
+
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    for helm in Helm::all_versions(&harness.testbed)? {
-        let release = Release::prepare(&harness.testbed, &format!("{}-boot", helm.name), THREE_NODES_ARGS, |_| Ok(()))?;
-        check_reinstall(&helm, release, measured).context(helm.name)?;
+    let [helm_3, helm_4] = Helm::all_versions(&harness.testbed)?;
+    for (number, (helm, values)) in
+        [(&helm_3, DEFAULTS), (&helm_4, DEFAULTS), (&helm_4, THREE_NODES_ARGS)].into_iter().enumerate()
+    {
+        let release = Release::prepare(&harness.testbed, &format!("helm-boot-{number}"), values, |_| Ok(()))?;
+        // The testbed cannot run the exporter or RocketMQ Dashboard of three-nodes.yaml.
+        let flags: &[&str] = if values == DEFAULTS { &["--wait", "--timeout", "5m"] } else { &[] };
+        check_reinstall(helm, release, flags, measured).with_context(|| format!("{} {values:?}", helm.name))?;
     }
     Ok(())
 }
 
 /// Installs, switches and tests the charts, sends messages, and checks that they survive an uninstall and a second install.
-fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurements) -> Result<()> {
+fn check_reinstall(helm: &Helm, mut release: Release, flags: &[&str], measured: &mut Measurements) -> Result<()> {
     let testbed = Arc::clone(&release.testbed);
     let (name, namespace) = (Release::DEFAULT_NAME, release.namespace.clone());
     let values = release.render_arguments().to_vec();
     let values: Vec<&str> = values.iter().map(String::as_str).collect();
     let exported = export_chart(&testbed, name, &namespace, &values)?;
-    let with_values = [&["upgrade", "--install", name, CHART, "-n", &namespace], &values[..]].concat();
-    let without_values = ["upgrade", "--install", name, &exported, "-n", &namespace, "--reset-values"];
+    let with_values = [&["upgrade", "--install", name, CHART, "-n", &namespace], &values[..], flags].concat();
+    let without_values =
+        [&["upgrade", "--install", name, &exported, "-n", &namespace, "--reset-values"], flags].concat();
 
     Assertion::Helm.label_error(helm.run_with_post_renderer(&with_values))?;
     await_and_test(helm, &mut release, measured)?;
@@ -59,7 +68,11 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
     await_and_test(helm, &mut release, measured)?;
     let pods_after = running_pods(&release)?;
     Assertion::Helm.check(pods == pods_after, || format!("the Pods {pods:?} became {pods_after:?}"))?;
+    let password = release.application_credentials()?;
     uninstall(helm, &release)?;
+    Assertion::Helm.check(release.application_credentials()? == password, || "Helm has deleted a Secret".to_owned())?;
+    // The exported chart must generate its own Secrets.
+    capture_stdout(testbed.kubectl().args(["-n", &namespace, "delete", "secret", "--all"]))?;
     Assertion::Helm.label_error(helm.run(&without_values))?;
     await_and_test(helm, &mut release, measured)?;
     let reader = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;

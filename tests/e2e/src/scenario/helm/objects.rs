@@ -14,7 +14,7 @@ use crate::testbed::Testbed;
 /// The names of the objects that Kubernetes creates in every namespace.
 const DEFAULT_OBJECT_NAMES: [&str; 2] = ["kube-root-ca.crt", "default"];
 /// The namespaced kinds to list: the kinds that `rmq` renders, Pods, PVCs, and Secrets (which store Helm releases).
-const LISTED_KINDS: [(&str, &str); 10] = [
+const LISTED_KINDS: [(&str, &str); 13] = [
     ("v1", "ConfigMap"),
     ("v1", "Pod"),
     ("v1", "Secret"),
@@ -24,6 +24,9 @@ const LISTED_KINDS: [(&str, &str); 10] = [
     ("apps/v1", "Deployment"),
     ("apps/v1", "StatefulSet"),
     ("batch/v1", "Job"),
+    ("networking.k8s.io/v1", "NetworkPolicy"),
+    ("rbac.authorization.k8s.io/v1", "Role"),
+    ("rbac.authorization.k8s.io/v1", "RoleBinding"),
     ("policy/v1", "PodDisruptionBudget"),
 ];
 

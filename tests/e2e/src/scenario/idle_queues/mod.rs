@@ -11,7 +11,7 @@ use super::aging::{self, IdleTopics, ensure_equal_offsets, store_of};
 use super::applications::{DELIVERY_TIMEOUT, check_topics, start_java_only};
 use super::controllers::elect;
 use super::gaps::log_note;
-use super::harness::{BROKER_GROUP, Harness};
+use super::harness::{BROKER_GROUP, Harness, mode_settings};
 use super::store_emptied::empty_directory;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, status};
@@ -128,7 +128,7 @@ fn run_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
 }
 
 fn install(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result<Release> {
-    let (aging, mode) = (aging::arguments(), format!("mode={mode}"));
+    let (aging, mode) = (aging::arguments(), mode_settings(mode));
     let arguments: Vec<&str> = aging.iter().map(String::as_str).chain(["--set", &mode]).collect();
     let release = harness.install_dedicated_cluster("idle", &arguments, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;

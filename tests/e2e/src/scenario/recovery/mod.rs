@@ -45,8 +45,8 @@ const SEND_INTERVAL: Duration = Duration::from_millis(400);
 /// A master's preStop hook can take 135 s, and a broker checks an open transaction only every 30 s.
 const TIMEOUT: Duration = Duration::from_mins(4);
 
-const SETTINGS: &str = "acl.enabled=true,tls.enabled=true,tls.issuer=company,tls.verify=true,\
-    broker.jvm.direct=null,broker.resources.limits.memory=8Gi";
+const SETTINGS: &str = "acl.adminSecret=rocketmq-admin,acl.users[0].name=orders,acl.users[0].secret=orders-account,\
+    tls.enabled=true,tls.issuer=company,tls.verify=true,broker.jvm.direct=null,broker.resources.limits.memory=8Gi";
 
 /// A cluster, and the shell of the operator who recovers it.
 struct Recovery<'a> {

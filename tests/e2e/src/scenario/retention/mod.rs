@@ -20,7 +20,7 @@ use super::alerts::disks::{broker_volume_dirs, disk_usage_ratio, fill_disk};
 use super::deployments::toolbox_output;
 use super::gaps::log_note;
 use super::guide::GuideSession;
-use super::harness::{BROKER_GROUP, Harness, await_groups, check_smoke_test};
+use super::harness::{BROKER_GROUP, Harness, await_groups, check_smoke_test, mode_settings};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, status};
 use crate::process::wait_for;
@@ -100,7 +100,7 @@ struct Run<'a> {
 fn run(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let replicas = if mode == "standalone" { 1 } else { 3 };
-    let values = format!("mode={mode},broker.replicas={replicas},namesrv.replicas=1,{VALUES}");
+    let values = format!("{},broker.replicas={replicas},namesrv.replicas=1,{VALUES}", mode_settings(mode));
     let hours = format!("broker.config.{}", aging::EVERY_HOUR);
     let files = &MONITORED_VALUES_ARGS[if mode == "standalone" { 0 } else { 2 }..];
     let arguments = [files, &["--set", &values, "--set-string", &hours]].concat();

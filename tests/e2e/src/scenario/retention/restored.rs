@@ -18,7 +18,7 @@ use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::scenario::alerts::MONITORED_VALUES_ARGS;
 use crate::scenario::gaps::log_note;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups, mode_settings};
 use crate::scenario::traffic::{ClientKind, Traffic, unix_millis};
 use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, aging, preload};
 
@@ -50,7 +50,7 @@ const RELEASED_KEY: &str = "20";
 fn run(harness: &Harness, mode: &str, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     let replicas = if mode == "standalone" { 1 } else { 3 };
-    let values = format!("mode={mode},broker.replicas={replicas},{VALUES}");
+    let values = format!("{},broker.replicas={replicas},{VALUES}", mode_settings(mode));
     let small_files = aging::arguments();
     // The second monitoring file gives each server a local volume.
     let arguments =

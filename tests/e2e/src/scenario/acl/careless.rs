@@ -1,0 +1,143 @@
+//! Applies the default ACL to a running open cluster of rmq 15b44d42, and then enables ACL in steps.
+
+use std::fs;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+
+use crate::credentials::{ANONYMOUS, Credentials};
+use crate::helm::parse_objects;
+use crate::process::wait_for;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::scenario::accounts::check_anonymous_rejected;
+use crate::scenario::gaps::log_note;
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, aging, faults, topics, upgrade};
+use crate::testbed::BROKERS_PER_GROUP;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "upgraded-careless",
+    description: "the default ACL is applied to an open cluster with a proxy: the rollout stops, no client is locked \
+            out, and ACL is then enabled in steps",
+    tier: RunTier::All,
+    tools: &[ROCKETMQ_5],
+    run,
+};
+
+const OLD_MANIFESTS: &str = "tests/e2e/released/chaos-15b44d42.yaml";
+const NAMESPACE: &str = "chaos";
+/// The values that the old manifests were rendered with, besides chaos.yaml and those of [`aging`].
+const SETTINGS: &str =
+    "proxy.replicas=1,broker.jvm.direct=null,broker.jvm.heap=384Mi,broker.resources.limits.memory=8Gi";
+
+const SERVERS: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
+const CHOICES: [&str; 2] = ["acl.enabled: false", "acl.enforce: false"];
+const TIMEOUT: Duration = Duration::from_mins(5);
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let (testbed, aging) = (&harness.testbed, aging::arguments());
+    let mut arguments = vec!["-f", "tests/e2e/values/chaos.yaml", "--set", SETTINGS, "--set", upgrade::PIN];
+    arguments.extend(aging.iter().map(String::as_str));
+    let release = Release::prepare(testbed, NAMESPACE, &arguments, |_| Ok(()))?;
+    let manifests = fs::read_to_string(testbed.tools.project.join(OLD_MANIFESTS))?;
+    let old = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &manifests)?);
+    Assertion::ApiServer.label_error(old.apply(&old.objects))?;
+    await_cluster_ready(&old, measured)?;
+    topics::await_topics_created(&old)?;
+    Assertion::Rollout.label_error(faults::await_all_rollouts(&old))?;
+
+    let mut clients = start_clients(&release, ANONYMOUS, ["normal", "ordered"])?;
+    inject(&mut clients, "the new defaults are applied", || {
+        Assertion::ApiServer.label_error(release.apply(&release.objects))?;
+        Assertion::Rollout.label_error(await_stopped_rollouts(&release))
+    })?;
+    inject(&mut clients, "the old master and the old proxy restart", || restart_old_pods(&release))?;
+    Assertion::Rollout.label_error(await_stopped_rollouts(&release))?;
+
+    inject(&mut clients, "acl.enforce: false", || roll_out(&release, &["--set", "acl.enforce=false"]))?;
+    verify(clients, "without a password", measured)?;
+    let mut clients = start_clients(&release, release.application_credentials()?, ["retried", "lite-pull"])?;
+    inject(&mut clients, "ACL is enforced", || roll_out(&release, &[]))?;
+    verify(clients, "with the generated password", measured)?;
+    Assertion::Accounts.label_error(check_anonymous_rejected(&release))?;
+    check_smoke_test(&release)?;
+    harness.delete_release(&release)
+}
+
+/// Starts a direct client, and one that uses the proxy.
+fn start_clients<'a>(release: &'a Release, credentials: Credentials, topics: [&str; 2]) -> Result<Vec<Traffic<'a>>> {
+    let proxy = ClientKind::Authenticated { name_servers: "rocketmq-proxy:8080".to_owned(), credentials };
+    let mut clients = Vec::new();
+    for (kind, topic) in [ClientKind::direct_user(release, credentials), proxy].iter().zip(topics) {
+        let client = Traffic::connect_to_topic(release, topic, kind)?;
+        client.await_first_message()?;
+        clients.push(client.start_workload()?);
+    }
+    clients.iter().try_for_each(Traffic::await_acknowledgements)?;
+    Ok(clients)
+}
+
+/// Runs `action`, after which every client must still send.
+fn inject(clients: &mut [Traffic], name: &str, action: impl FnOnce() -> Result<()>) -> Result<()> {
+    clients.iter_mut().try_for_each(|client| client.record_fault(name))?;
+    action()?;
+    clients.iter().try_for_each(Traffic::await_acknowledgements)
+}
+
+fn verify(clients: Vec<Traffic>, state: &str, measured: &mut Measurements) -> Result<()> {
+    for (client, route) in clients.into_iter().zip(["directly", "through the proxy"]) {
+        client.verify(measured)?;
+        log_note(measured, format!("{route}, {state}: {} messages, none lost", measured.acknowledged.unwrap_or(0)));
+    }
+    Ok(())
+}
+
+/// Waits until each kind of server has one new Pod, which logs both choices. Fails if a new Pod is ever ready.
+fn await_stopped_rollouts(release: &Release) -> Result<()> {
+    let mut stopped = Vec::new();
+    let result = wait_for("stopped rollouts", TIMEOUT, || {
+        release.testbed.kubelet.ensure_no_failures()?;
+        stopped.clear();
+        for pod in SERVERS.iter().flat_map(|component| release.pods(component)) {
+            let Ok(live) = release.testbed.client().get_live(&pod.object_reference()) else { continue };
+            if live["metadata"]["labels"]["rmq.dev/acl"] != "enforced" {
+                continue;
+            }
+            ensure!(!pod.snapshot().is_ready, "{} enforces ACL", pod.name);
+            let log = release.pod_logs(&pod.name);
+            if pod.snapshot().restarts > 0 && CHOICES.iter().all(|choice| log.contains(choice)) {
+                stopped.push(pod.name.clone());
+            }
+        }
+        std::thread::sleep(Duration::from_secs(1));
+        let count = |component: &str| stopped.iter().filter(|name| name.contains(component)).count();
+        Ok(SERVERS.iter().all(|component| count(component) == 1).then_some(()))
+    });
+    result.with_context(|| format!("these Pods have stopped: {stopped:?}"))
+}
+
+/// Both read their ConfigMaps again. A deleted broker Pod would return with the new template, so its containers are
+/// killed instead.
+fn restart_old_pods(release: &Release) -> Result<()> {
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    faults::kill_and_await_restart(release, &master)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP - 1)?;
+
+    let ready_proxy = || release.pods("proxy").into_iter().find(|pod| pod.snapshot().is_ready && !pod.is_deleted());
+    let old = ready_proxy().context("no proxy is ready")?;
+    release.testbed.client().delete(&old.object_reference(), &json!({}))?;
+    let replaced =
+        wait_for("replacement of the old proxy", TIMEOUT, || Ok(ready_proxy().filter(|new| new.uid != old.uid)));
+    Assertion::Ready.label_error(replaced).map(drop)
+}
+
+fn roll_out(release: &Release, arguments: &[&str]) -> Result<()> {
+    let applied = Assertion::ApiServer.label_error(release.upgrade(arguments))?;
+    Assertion::Rollout.label_error(faults::await_all_rollouts(&applied))?;
+    faults::await_healthy(&applied, BROKER_GROUP, BROKERS_PER_GROUP)
+}
