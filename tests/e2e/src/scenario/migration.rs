@@ -90,7 +90,7 @@ fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> R
     let old = install_old_cluster(harness, measured, objects, &["old-broker"], 3)?;
     create_topics(&old, &["old-broker"])?;
     let migration = Migration::start_clients(&old, ANONYMOUS)?;
-    migration.guide.run_steps(&["values", "join", "look", "import", "keep-order", "topics"])?;
+    migration.guide.run_steps(&["values", "no-credentials", "join", "look", "import", "keep-order", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
     migration.stop_and_verify_delivery(measured, DeliveryGuarantee::ExactlyOnce)
@@ -119,7 +119,7 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     let old = install_old_cluster(harness, measured, objects, &groups, 2)?;
     create_topics(&old, &groups)?;
     let migration = Migration::start_clients(&old, ANONYMOUS)?;
-    migration.guide.run_steps(&["values", "join", "import", "topics"])?;
+    migration.guide.run_steps(&["values", "no-credentials", "join", "import", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     let new = migration.guide.render_release(&["new.yaml", "old.yaml"])?;
     let (_, master) = faults::await_master(&new, BROKER_GROUP)?;

@@ -1,4 +1,4 @@
-//! Runs examples/production.yaml, with the Secrets that the commands of docs/security.md create.
+//! Runs examples/production.yaml, with the certificate that the commands of docs/security.md create.
 
 use std::net::TcpStream;
 use std::sync::Arc;
@@ -13,8 +13,9 @@ use super::guide::{GuideSession, NAMESPACE};
 use super::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, status, topics};
+use crate::credentials::Credentials;
 use crate::network::Host;
-use crate::process::{capture_stdout, wait_for};
+use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -58,21 +59,21 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     testbed.restore_nodes()
 }
 
-/// Labels the nodes, and creates the namespace and the Secrets. Does not apply the manifests.
+/// Labels the nodes, and creates the namespace and the TLS Secret. Does not apply the manifests.
 pub(super) fn prepare<'a>(testbed: &'a Arc<Testbed>, extra_args: &[&str]) -> Result<(Release, GuideSession<'a>)> {
     for (node, _) in NODES {
         testbed.set_zone(node, Some(&format!("zone-of-{node}")))?;
     }
     let release = Release::prepare(testbed, NAMESPACE, &[&ARGUMENTS, extra_args].concat(), |_| Ok(()))?;
     let guide = GuideSession::open(testbed, "docs/security.md")?;
-    guide.run_steps(&["passwords", "certificate"])?;
+    guide.run_steps(&["certificate"])?;
     Ok((release, guide))
 }
 
 /// Starts an idle client of the ACL user `orders`, in a namespace that may connect.
 pub(super) fn connect<'a>(release: &'a Release, guide: &GuideSession) -> Result<Traffic<'a>> {
     let testbed = &release.testbed;
-    let credentials = orders_credentials(testbed)?;
+    let credentials = orders_credentials(release)?;
     let ca_bundle = std::fs::read_to_string(guide.shell.dir.join("ca.crt"))?;
     let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::Secured { credentials, ca_bundle })?;
     register_as_pod(testbed, &*traffic.host()?, "shop")?;
@@ -80,11 +81,8 @@ pub(super) fn connect<'a>(release: &'a Release, guide: &GuideSession) -> Result<
     Ok(traffic)
 }
 
-pub(super) fn orders_credentials(testbed: &Testbed) -> Result<[&'static str; 2]> {
-    let template = "--template={{.data.password | base64decode}}";
-    let password =
-        capture_stdout(testbed.kubectl().args(["-n", NAMESPACE, "get", "secret", "orders-account", template]))?;
-    Ok(["orders", String::from_utf8(password)?.leak()])
+pub(super) fn orders_credentials(release: &Release) -> Result<Credentials> {
+    release.credentials_in("rocketmq-user-orders")?.context("the Job has not created the Secret of `orders`")
 }
 
 /// Creates a namespace with a Pod object that has the address of `host`, so that NetworkPolicies can select it.

@@ -45,7 +45,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     let client = ClientKind::SecuredProxy {
         proxy: format!("rocketmq-proxy.{NAMESPACE}.svc.cluster.local:8080"),
-        credentials: orders_credentials(testbed)?,
+        credentials: orders_credentials(&release)?,
         ca_bundle: std::fs::read_to_string(guide.shell.dir.join("ca.crt"))?,
     };
     let traffic = Traffic::connect_to_topic(&release, TOPICS[0], &client)?;

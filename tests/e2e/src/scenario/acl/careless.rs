@@ -1,6 +1,7 @@
 //! Applies the default ACL to a running open cluster of rmq 15b44d42, and then enables ACL in steps.
 
 use std::fs;
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
@@ -8,6 +9,7 @@ use serde_json::json;
 
 use crate::credentials::{ANONYMOUS, Credentials};
 use crate::helm::parse_objects;
+use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -54,15 +56,15 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut clients = start_clients(&release, ANONYMOUS, ["normal", "ordered"])?;
     inject(&mut clients, "the new defaults are applied", || {
         Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-        Assertion::Rollout.label_error(await_stopped_rollouts(&release))
+        Assertion::Rollout.label_error(await_stopped_rollouts(&release)).map(drop)
     })?;
     inject(&mut clients, "the old master and the old proxy restart", || restart_old_pods(&release))?;
-    Assertion::Rollout.label_error(await_stopped_rollouts(&release))?;
+    let stopped = Assertion::Rollout.label_error(await_stopped_rollouts(&release))?;
 
-    inject(&mut clients, "acl.enforce: false", || roll_out(&release, &["--set", "acl.enforce=false"]))?;
+    inject(&mut clients, "acl.enforce: false", || roll_out(&release, &["--set", "acl.enforce=false"], &stopped))?;
     verify(clients, "without a password", measured)?;
     let mut clients = start_clients(&release, release.application_credentials()?, ["retried", "lite-pull"])?;
-    inject(&mut clients, "ACL is enforced", || roll_out(&release, &[]))?;
+    inject(&mut clients, "ACL is enforced", || roll_out(&release, &[], &[]))?;
     verify(clients, "with the generated password", measured)?;
     Assertion::Accounts.label_error(check_anonymous_rejected(&release))?;
     check_smoke_test(&release)?;
@@ -98,8 +100,8 @@ fn verify(clients: Vec<Traffic>, state: &str, measured: &mut Measurements) -> Re
 }
 
 /// Waits until each kind of server has one new Pod, which logs both choices. Fails if a new Pod is ever ready.
-fn await_stopped_rollouts(release: &Release) -> Result<()> {
-    let mut stopped = Vec::new();
+fn await_stopped_rollouts(release: &Release) -> Result<Vec<Arc<PodHandle>>> {
+    let mut stopped: Vec<Arc<PodHandle>> = Vec::new();
     let result = wait_for("stopped rollouts", TIMEOUT, || {
         release.testbed.kubelet.ensure_no_failures()?;
         stopped.clear();
@@ -111,14 +113,16 @@ fn await_stopped_rollouts(release: &Release) -> Result<()> {
             ensure!(!pod.snapshot().is_ready, "{} enforces ACL", pod.name);
             let log = release.pod_logs(&pod.name);
             if pod.snapshot().restarts > 0 && CHOICES.iter().all(|choice| log.contains(choice)) {
-                stopped.push(pod.name.clone());
+                stopped.push(pod);
             }
         }
         std::thread::sleep(Duration::from_secs(1));
-        let count = |component: &str| stopped.iter().filter(|name| name.contains(component)).count();
+        let count = |component: &str| stopped.iter().filter(|pod| pod.name.contains(component)).count();
         Ok(SERVERS.iter().all(|component| count(component) == 1).then_some(()))
     });
-    result.with_context(|| format!("these Pods have stopped: {stopped:?}"))
+    let names: Vec<&str> = stopped.iter().map(|pod| pod.name.as_str()).collect();
+    result.with_context(|| format!("only {names:?} have stopped"))?;
+    Ok(stopped)
 }
 
 /// Both read their ConfigMaps again. A deleted broker Pod would return with the new template, so its containers are
@@ -136,8 +140,10 @@ fn restart_old_pods(release: &Release) -> Result<()> {
     Assertion::Ready.label_error(replaced).map(drop)
 }
 
-fn roll_out(release: &Release, arguments: &[&str]) -> Result<()> {
+/// Applies the values, and then deletes the `stopped` Pods, as their message says.
+fn roll_out(release: &Release, arguments: &[&str], stopped: &[Arc<PodHandle>]) -> Result<()> {
     let applied = Assertion::ApiServer.label_error(release.upgrade(arguments))?;
+    stopped.iter().try_for_each(|pod| release.testbed.client().delete(&pod.object_reference(), &json!({})))?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&applied))?;
     faults::await_healthy(&applied, BROKER_GROUP, BROKERS_PER_GROUP)
 }
