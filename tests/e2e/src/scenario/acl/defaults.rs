@@ -79,7 +79,8 @@ fn generated_users(release: &Release) -> Result<[Credentials; 2]> {
 }
 
 fn connect<'a>(shop: &'a Release, topic: &str, credentials: Credentials) -> Result<Traffic<'a>> {
-    let name_servers = format!("rocketmq-namesrv.{NAMESPACE}.svc.cluster.local:{NAME_SERVER_PORT}");
+    let domain = format!("rocketmq-namesrv-headless.{NAMESPACE}.svc.cluster.local");
+    let name_servers = [0, 1, 2].map(|pod| format!("rocketmq-namesrv-{pod}.{domain}:{NAME_SERVER_PORT}")).join(";");
     Traffic::connect_to_topic(shop, topic, &ClientKind::Authenticated { name_servers, credentials })
 }
 
