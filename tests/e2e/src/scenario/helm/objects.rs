@@ -152,7 +152,7 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         remaining = list_object_names(testbed, namespace)?;
         // Ignore the PVCs that an earlier check left behind when it uninstalled the second release.
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
-        remaining.retain(|name| !(name.starts_with("ConfigMap ") && name.contains("-agent-")));
+        remaining.retain(|name| !is_jar(name));
         let is_broker_pvc = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_smoke_test = |name: &String| name.contains("-smoke-test");
         let kept_pvcs = remaining.iter().filter(|name| is_broker_pvc(name)).count();
@@ -165,6 +165,14 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", kind_and_name(volume));
     }
     Ok(())
+}
+
+/// Returns true for the ConfigMap of the agent or of the ACL provider. Each name ends in a hash of ten digits.
+fn is_jar(kind_and_name: &str) -> bool {
+    let mut words = kind_and_name.rsplit('-');
+    kind_and_name.starts_with("ConfigMap ")
+        && words.next().is_some_and(|hash| hash.len() == 10)
+        && matches!(words.next(), Some("agent" | "acl"))
 }
 
 fn kind_and_name(object: &Value) -> String {
