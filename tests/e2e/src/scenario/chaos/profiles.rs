@@ -34,7 +34,7 @@ pub const SECURED: Scenario = Scenario {
     name: "chaos-secured",
     description: "`chaos` with every kind of fault, and forwarding",
     run: |harness, measured| {
-        // With ACL, the usual load leaves two cores no time to start a broker.
+        // With forwarding, the usual load leaves two cores no time to start a broker.
         let send_interval = Duration::from_secs(1);
         let profile = Profile { deck: plan::full_deck(), forwards: true, send_interval, ..Profile::default() };
         run(harness, &profile, measured)
@@ -60,7 +60,7 @@ pub const TWO_GROUPS: Scenario = Scenario {
     run: |harness, measured| {
         let mut deck = plan::full_deck();
         deck.retain(|card| matches!(card.1, Target::Master | Target::Replica | Target::BothReplicas));
-        let send_interval = Duration::from_millis(500);
+        let send_interval = Duration::from_secs(1);
         let profile =
             Profile { deck, workload: UNORDERED, groups: &BROKER_GROUPS, send_interval, ..Profile::default() };
         run(harness, &profile, measured)
@@ -239,7 +239,9 @@ pub(super) struct Profile {
 
 impl Profile {
     fn upgrading(released: Released) -> Self {
-        Self { deck: SHORT_DECK.to_vec(), workload: RELEASED_CLIENTS, released: Some(released), ..Self::default() }
+        // An open cluster needs less CPU per message.
+        let (deck, send_interval) = (SHORT_DECK.to_vec(), Duration::from_millis(250));
+        Self { deck, workload: RELEASED_CLIENTS, released: Some(released), send_interval, ..Self::default() }
     }
 
     fn soaking(harness: &Harness, workload: Workload) -> Self {
@@ -271,7 +273,7 @@ impl Default for Profile {
             forwards: false,
             released: None,
             soak: None,
-            send_interval: Duration::from_millis(250),
+            send_interval: Duration::from_millis(500),
             warm_up: Duration::ZERO,
         }
     }
