@@ -10,6 +10,9 @@ use crate::manifest;
 /// With this much random text, no release fits into its Secret.
 const MAX_PADDING_BYTES: usize = 512 * 1024;
 
+/// RMQ023 starts at 95 % of the Secret. A release holds this much text twice, which fills another 8 %.
+const MARGIN_BYTES: usize = 40 * 1024;
+
 impl HelmTest<'_> {
     /// Checks that neither direction changes a workload, and that Helm refuses each call that would.
     pub(super) fn switch_to_exported_chart_and_back(&self) -> Result<()> {
@@ -61,7 +64,7 @@ impl HelmTest<'_> {
             let middle = usize::midpoint(silent, warned);
             if self.export_padded_chart(middle)?.1 { warned = middle } else { silent = middle }
         }
-        let (chart, is_warned) = self.export_padded_chart(silent * 5 / 4)?;
+        let (chart, is_warned) = self.export_padded_chart(warned + MARGIN_BYTES)?;
         let refused = self.helm.expect_failure(&["install", "large", &chart, "-n", self.namespace])?;
         ensure!(is_warned && refused.stderr.contains("1048576"), "the release is not too large: {}", refused.stderr);
         let (chart, _) = self.export_padded_chart(silent)?;
