@@ -249,7 +249,7 @@ impl Profile {
             Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
             None => Soak { time: Duration::from_hours(1), faults: 60 },
         };
-        let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(500));
+        let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(1000));
         Self { deck: plan::full_deck(), workload, soak: Some(soak), send_interval, ..Self::default() }
     }
 
