@@ -52,7 +52,7 @@ impl VolumeBuilder {
                 select_keys(&format!("configmap \"{}\"", source.name), data, &source.items, source.optional, mode)
             }
             Projection::ServiceAccountToken(source) => {
-                self.token(pod, source)?.map(|token| Files::from([(source.path.clone(), (token.into_bytes(), mode))]))
+                self.token(pod, source).map(|token| Files::from([(source.path.clone(), (token.into_bytes(), mode))]))
             }
             Projection::DownwardApi { items } => {
                 let mut files = Files::new();
@@ -67,19 +67,17 @@ impl VolumeBuilder {
     }
 
     /// Returns a token that is bound to the Pod. It is never renewed: the API server extends it to a year.
-    fn token(&mut self, pod: &Pod, source: &TokenProjection) -> Result<Result<String, String>> {
+    fn token(&mut self, pod: &Pod, source: &TokenProjection) -> Result<String, String> {
         if let Some(token) = &self.token {
-            return Ok(Ok(token.clone()));
+            return Ok(token.clone());
         }
         let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
         let spec = json!({
             "expirationSeconds": source.expiration_seconds,
             "boundObjectRef": {"apiVersion": "v1", "kind": "Pod", "name": pod.metadata.name, "uid": pod.metadata.uid},
         });
-        Ok(match self.client.request_token(&self.namespace, account, &spec) {
-            Ok(token) => Ok(self.token.insert(token).clone()),
-            Err(error) => Err(format!("failed to fetch token: {error:#}")),
-        })
+        let token = self.client.request_token(&self.namespace, account, &spec);
+        Ok(self.token.insert(token.map_err(|error| format!("failed to fetch token: {error:#}"))?).clone())
     }
 }
 
