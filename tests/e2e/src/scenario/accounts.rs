@@ -18,7 +18,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::loose_json;
-use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::rocketmq::remoting::{ErrorResponse, Request, RequestCode};
 use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
@@ -174,14 +174,15 @@ fn run_clients(
 /// Checks that the master rejects the harness's own unauthenticated request.
 pub(super) fn check_anonymous_rejected(release: &Release) -> Result<()> {
     let (master_address, _) = faults::await_master(release, BROKER_GROUP)?;
-    match release.with_admin_client(|cluster| cluster.broker_runtime_stats(&master_address)) {
-        Ok(_) => bail!("{master_address} answers who has no account"),
+    let address = release.with_admin_client(|cluster| cluster.resolve_address(&master_address))?;
+    match Request::new(RequestCode::BrokerRuntime).send(address, Duration::from_secs(10)) {
+        Ok(_) => bail!("{master_address} answers a request without credentials"),
+        Err(error) if !error.is::<ErrorResponse>() => Err(error),
         Err(_) => Ok(()),
     }
 }
 
 /// Checks that NetworkPolicies expose only client ports.
-/// This matters because ACL does not protect name servers, controllers or replication.
 fn check_exposed_ports(release: &Release) -> Result<()> {
     let unrelated_pod = release.testbed.network.add_pod("stranger")?;
     // Port 10912 is the brokers' replication port.
@@ -198,13 +199,15 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
 /// The components and ports to which clients connect over TLS.
 const TLS_SERVER_PORTS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
-/// Writes a new certificate into the Secret volumes, as the kubelet would.
+/// Puts a new certificate into the Secret, and waits until the kubelet has updated every server's files.
 pub(super) fn install_certificate(release: &Release, secret_data: &Value) -> Result<()> {
+    let files = json!({"tls.crt": secret_data["tls.crt"], "tls.key": secret_data["tls.key"]});
+    release.update_secret(TLS_SECRET_NAME, &files)?;
     for pod in ["broker", "namesrv", "proxy"].iter().flat_map(|component| release.pods(component)) {
         let dir = pod.snapshot().volumes.get("certificate").cloned().context("a server without a certificate")?;
-        for name in ["tls.crt", "tls.key"] {
-            std::fs::write(dir.join(name), secret_data[name].as_str().unwrap_or_default())?;
-        }
+        wait_for(&format!("new certificate in {}", pod.name), 2 * WAIT_TIMEOUT, || {
+            Ok((files["tls.key"] == std::fs::read_to_string(dir.join("tls.key"))?).then_some(()))
+        })?;
     }
     Ok(())
 }

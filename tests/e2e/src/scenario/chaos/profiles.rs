@@ -32,11 +32,11 @@ pub const SHORT: Scenario = Scenario {
 
 pub const SECURED: Scenario = Scenario {
     name: "chaos-secured",
-    description: "`chaos` with every kind of fault, ACL and forwarding",
+    description: "`chaos` with every kind of fault, and forwarding",
     run: |harness, measured| {
-        // With ACL, the usual load leaves two cores no time to start a broker.
+        // With forwarding, the usual load leaves two cores no time to start a broker.
         let send_interval = Duration::from_secs(1);
-        let profile = Profile { deck: plan::full_deck(), is_secured: true, send_interval, ..Profile::default() };
+        let profile = Profile { deck: plan::full_deck(), forwards: true, send_interval, ..Profile::default() };
         run(harness, &profile, measured)
     },
     ..SHORT
@@ -60,7 +60,7 @@ pub const TWO_GROUPS: Scenario = Scenario {
     run: |harness, measured| {
         let mut deck = plan::full_deck();
         deck.retain(|card| matches!(card.1, Target::Master | Target::Replica | Target::BothReplicas));
-        let send_interval = Duration::from_millis(500);
+        let send_interval = Duration::from_secs(1);
         let profile =
             Profile { deck, workload: UNORDERED, groups: &BROKER_GROUPS, send_interval, ..Profile::default() };
         run(harness, &profile, measured)
@@ -225,9 +225,9 @@ pub(super) struct Profile {
     pub(super) groups: &'static [&'static str],
     /// An additional `--set` argument.
     pub(super) settings: &'static str,
-    /// Enables ACL, and starts with forwarding.
-    pub(super) is_secured: bool,
-    /// Installs these manifests, and upgrades them before the first fault.
+    /// Starts with forwarding.
+    pub(super) forwards: bool,
+    /// Installs these manifests, and upgrades them before the first fault. The cluster stays open.
     pub(super) released: Option<Released>,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
     pub(super) soak: Option<Soak>,
@@ -239,7 +239,9 @@ pub(super) struct Profile {
 
 impl Profile {
     fn upgrading(released: Released) -> Self {
-        Self { deck: SHORT_DECK.to_vec(), workload: RELEASED_CLIENTS, released: Some(released), ..Self::default() }
+        // An open cluster needs less CPU per message.
+        let (deck, send_interval) = (SHORT_DECK.to_vec(), Duration::from_millis(250));
+        Self { deck, workload: RELEASED_CLIENTS, released: Some(released), send_interval, ..Self::default() }
     }
 
     fn soaking(harness: &Harness, workload: Workload) -> Self {
@@ -247,7 +249,7 @@ impl Profile {
             Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
             None => Soak { time: Duration::from_hours(1), faults: 60 },
         };
-        let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(500));
+        let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(1000));
         Self { deck: plan::full_deck(), workload, soak: Some(soak), send_interval, ..Self::default() }
     }
 
@@ -268,10 +270,10 @@ impl Default for Profile {
             workload: USUAL_CLIENTS,
             groups: &[BROKER_GROUP],
             settings: "",
-            is_secured: false,
+            forwards: false,
             released: None,
             soak: None,
-            send_interval: Duration::from_millis(250),
+            send_interval: Duration::from_millis(500),
             warm_up: Duration::ZERO,
         }
     }

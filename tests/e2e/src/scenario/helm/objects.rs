@@ -14,7 +14,7 @@ use crate::testbed::Testbed;
 /// The names of the objects that Kubernetes creates in every namespace.
 const DEFAULT_OBJECT_NAMES: [&str; 2] = ["kube-root-ca.crt", "default"];
 /// The namespaced kinds to list: the kinds that `rmq` renders, Pods, PVCs, and Secrets (which store Helm releases).
-const LISTED_KINDS: [(&str, &str); 10] = [
+const LISTED_KINDS: [(&str, &str); 13] = [
     ("v1", "ConfigMap"),
     ("v1", "Pod"),
     ("v1", "Secret"),
@@ -24,6 +24,9 @@ const LISTED_KINDS: [(&str, &str); 10] = [
     ("apps/v1", "Deployment"),
     ("apps/v1", "StatefulSet"),
     ("batch/v1", "Job"),
+    ("networking.k8s.io/v1", "NetworkPolicy"),
+    ("rbac.authorization.k8s.io/v1", "Role"),
+    ("rbac.authorization.k8s.io/v1", "RoleBinding"),
     ("policy/v1", "PodDisruptionBudget"),
 ];
 
@@ -149,7 +152,7 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         remaining = list_object_names(testbed, namespace)?;
         // Ignore the PVCs that an earlier check left behind when it uninstalled the second release.
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
-        remaining.retain(|name| !(name.starts_with("ConfigMap ") && name.contains("-agent-")));
+        remaining.retain(|name| !is_jar(name));
         let is_broker_pvc = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_smoke_test = |name: &String| name.contains("-smoke-test");
         let kept_pvcs = remaining.iter().filter(|name| is_broker_pvc(name)).count();
@@ -162,6 +165,14 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", kind_and_name(volume));
     }
     Ok(())
+}
+
+/// Returns true for the ConfigMap of the agent or of the ACL provider. Each name ends in a hash of ten digits.
+fn is_jar(kind_and_name: &str) -> bool {
+    let mut words = kind_and_name.rsplit('-');
+    kind_and_name.starts_with("ConfigMap ")
+        && words.next().is_some_and(|hash| hash.len() == 10)
+        && matches!(words.next(), Some("agent" | "acl"))
 }
 
 fn kind_and_name(object: &Value) -> String {
