@@ -109,7 +109,7 @@ pub(crate) fn acl_sync(release: &str) -> String {
     format!("{release}-acl-sync")
 }
 
-/// Returns the name of the Secrets Job's ServiceAccount, Role and RoleBinding.
+/// Returns the name of the Secrets Job's ServiceAccount, its Role and their binding.
 pub(crate) fn secrets_account(release: &str) -> String {
     format!("{release}-secrets")
 }

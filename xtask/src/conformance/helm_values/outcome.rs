@@ -116,13 +116,10 @@ fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
             Ok((!object.is_empty()).then_some(Value::Object(object)))
         }
         yaml::Value::Sequence(items) if !items.is_empty() => {
-            let mut array = Vec::new();
-            for item in items {
-                // An item with only defaults becomes `{}`, so that later items keep their index.
-                let explicit = explicit_values(item, values_yaml)?;
-                array.push(explicit.unwrap_or(Value::Object(Map::new())));
-            }
-            Ok(Some(Value::Array(array)))
+            let explicit = items.iter().map(|item| explicit_values(item, values_yaml)).collect::<Result<Vec<_>>>()?;
+            // An item with only defaults becomes `{}`, so that later items keep their index.
+            let array = explicit.iter().map(|item| item.clone().unwrap_or(Value::Object(Map::new())));
+            Ok(explicit.iter().any(Option::is_some).then(|| array.collect()))
         }
         _ => {
             let end = node.location.context("a value without a location")?.span.range().end;
