@@ -39,6 +39,19 @@ fn rewrite_pod_images(context: &Context<'_>, object: &Object<'_>, steps: &mut St
     add_pull_secrets(context.config, &path, spec, pull_secrets_effect, steps);
 }
 
+/// Returns a text that differs whenever this pass gives a rendered Job another Pod spec.
+pub(super) fn preview(config: &Config, job: &str) -> String {
+    let mut text = String::new();
+    for line in job.lines() {
+        let image = line.trim_start().strip_prefix("image: ");
+        match image.and_then(|image| rewrite_image(config, image.trim_matches('"')).ok()) {
+            Some(image) => text.extend(["image: ", &write::scalar(&image), "\n"]),
+            None => text.extend([line, "\n"]),
+        }
+    }
+    text + &config.images.pull_secrets.join("\n")
+}
+
 /// Returns the image references of all containers and image volumes, each with its path.
 fn image_references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a str)> {
     let mut references = Vec::new();

@@ -165,12 +165,17 @@ impl Rendered {
     /// Updates the content hash in a Job's name after its text has changed.
     /// Jobs are immutable, so applying the changed Job under the old name would fail.
     pub(crate) fn rename_job(&mut self) {
+        self.rename_job_as(str::to_owned);
+    }
+
+    /// Like [`Self::rename_job`], for a text that `edit` will change later.
+    pub(crate) fn rename_job_as(&mut self, edit: impl FnOnce(&str) -> String) {
         if self.kind != "Job" {
             return;
         }
         let prefix_length = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
         let Some(name_without_hash) = self.name.get(..prefix_length) else { return };
-        let new_name = format!("{name_without_hash}{}", content_hash(&self.text));
+        let new_name = format!("{name_without_hash}{}", content_hash(&edit(&self.text)));
         self.text = self.text.replacen(&self.name, &new_name, 1);
         self.name = new_name;
     }

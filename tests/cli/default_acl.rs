@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use support::TempDir;
 
 use crate::rmq;
 
@@ -116,4 +117,22 @@ fn an_open_pod_that_restarts_never_loads_the_config_with_acl() {
         assert!(names.len() >= 2, "{names:?}");
         assert!(open.iter().all(|object| !names.contains(&&object["metadata"]["name"])), "{mode}");
     }
+}
+
+/// A Job is immutable, so an upgrade with other post-renderer options must not reuse its name.
+#[test]
+fn the_jobs_name_follows_the_images_of_the_post_renderer() {
+    let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
+    let dir = TempDir::new()
+        .with_file("mirror.yaml", "images: {registry: 'mirror.example:5000'}")
+        .with_file("login.yaml", "images: {pullSecrets: [login]}");
+    let job_name = |command_line: &str| {
+        let manifests = rmq(command_line.split(' ')).current_dir(dir.path()).stdin(cluster).run().success();
+        manifests.lines().find(|line| line.starts_with("  name: mq-secrets-")).unwrap().to_owned()
+    };
+    let (plain, mirrored) = (job_name("post-render"), job_name("post-render --config mirror.yaml"));
+    assert_eq!(plain, job_name("render mq"));
+    assert_eq!(mirrored, job_name("render mq --set image.registry=mirror.example:5000"));
+    assert_ne!(plain, mirrored);
+    assert_ne!(plain, job_name("post-render --config login.yaml"));
 }

@@ -7,6 +7,7 @@ use crate::cluster::RequestedRelease;
 use crate::diagnostic::Report;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::{self, Document, Object, Origin};
+use crate::post_render::{Config, images};
 use crate::render::helm::{self, HOOK_ANNOTATION};
 use crate::render::{Rendered, SOURCE_PREFIX, TEMPLATE_SOURCE_PREFIX, render_selected};
 use crate::values::Input;
@@ -25,6 +26,7 @@ pub(super) fn expand(
     sources: &Sources,
     input: Input,
     release: &RequestedRelease,
+    config: &Config,
     add_test_hook: bool,
 ) -> Report<ExpandedCluster> {
     let Report { value, mut diagnostics } = checked_cluster(sources, &[input], release);
@@ -34,6 +36,10 @@ pub(super) fn expand(
         report.value
     };
     let mut rendered = take_objects(render_selected(&cluster, &[]));
+    // The passes run later, and a Job with other images needs another name.
+    for object in rendered.iter_mut().flatten() {
+        object.rename_job_as(|job| images::preview(config, job));
+    }
     let node_ports = crate::cluster::node_ports::in_use(&cluster);
     if add_test_hook {
         let hook = take_objects(helm::test_hook(cluster));

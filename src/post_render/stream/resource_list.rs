@@ -174,7 +174,8 @@ impl PostRenderer<'_> {
     /// the objects are inserted after that item. The objects of a `functionConfig` go at the end of the list.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
         let add_test_hook = false;
-        let expanded = expand::expand(self.sources, to_values_input(list, node), self.release, add_test_hook);
+        let expanded =
+            expand::expand(self.sources, to_values_input(list, node), self.release, self.config, add_test_hook);
         let expanded = expanded.take(&mut self.diagnostics).unwrap_or_default();
         let (identity, origin) = (Identity::from_object(node), Origin::default());
         self.diagnostics.extend(self.used_names_and_ports.register(node, &origin, &expanded));

@@ -267,7 +267,8 @@ impl PostRenderer<'_> {
         let add_test_hook =
             origin.filename.is_some() && origin.chart().is_none_or(|chart| !self.charts_with_hooks.contains(chart));
         let input = resource::document_input(document);
-        let Report { value, diagnostics } = expand::expand(self.sources, input, self.release, add_test_hook);
+        let Report { value, diagnostics } =
+            expand::expand(self.sources, input, self.release, self.config, add_test_hook);
         let named =
             diagnostics.iter().map(|diagnostic| with_template_note(diagnostic.clone(), "the document", &origin));
         self.diagnostics.extend(named.collect());
