@@ -56,7 +56,7 @@ pub(super) fn is_unrelated(input: &[u8], passes: &[&'static Pass]) -> bool {
 /// The state for post-rendering one input.
 pub(super) struct PostRenderer<'a> {
     pub(super) sources: &'a Sources,
-    config: &'a Config,
+    pub(super) config: &'a Config,
     pub(super) release: &'a RequestedRelease,
     passes: Vec<&'static Pass>,
     /// The charts that already have a test hook.

@@ -53,11 +53,6 @@ public final class BrokerParts {
         if (broker.getBrokerConfig().isEnableControllerMode()) {
             hasGuard = installGuard(broker);
             report(broker, hasGuard);
-            try {
-                EarlyRoleChanges.install(broker);
-            } catch (LinkageError | RuntimeException e) {
-                reportMissing("the fix for a role that arrives before the broker's ID", e);
-            }
         } else if (broker.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
                 && !broker.getMessageStoreConfig().isEnableDLegerCommitLog()) {
             try {
@@ -151,6 +146,11 @@ public final class BrokerParts {
     }
 
     private static boolean installGuard(BrokerController broker) {
+        try {
+            EarlyRoleChanges.install(broker);
+        } catch (LinkageError | RuntimeException e) {
+            reportMissing("the fix for a role that arrives before the broker's ID", e);
+        }
         try {
             ReplicationGuard.install(broker, new QueueSeeds(broker));
             System.out.println("rmq-agent: the replication guard is active");
