@@ -759,7 +759,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-98aaf0
+  name: rocketmq-secrets-6fdbb4
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

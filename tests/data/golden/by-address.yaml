@@ -966,7 +966,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-5b753d
+  name: rocketmq-secrets-562052
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

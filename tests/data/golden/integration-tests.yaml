@@ -401,7 +401,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-b06a30
+  name: rocketmq-secrets-3f26a0
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

@@ -787,7 +787,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-472655
+  name: rocketmq-secrets-4bc19e
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

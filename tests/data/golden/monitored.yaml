@@ -755,7 +755,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-d26b43
+  name: rocketmq-secrets-983806
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

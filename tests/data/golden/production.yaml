@@ -821,7 +821,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-1e5c2a
+  name: rocketmq-secrets-d2d0c2
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
