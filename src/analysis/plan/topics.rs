@@ -51,7 +51,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     Some(declarations)
 }
 
-/// Returns true if the container runs the `topics` command of `rmq`'s Java agent.
+/// Returns true if the container runs this command of `rmq`'s Java agent.
 pub(super) fn runs_agent(container: &Value, command: &str) -> bool {
     agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some(command))
 }

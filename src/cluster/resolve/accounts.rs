@@ -43,13 +43,13 @@ pub(super) fn acl(
 fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<Diagnostic> {
     let error = |field: &str, message: Message| {
         let note = "without ACL, anyone who can reach a broker can read, send and delete all messages";
-        Some(input.field_fact(field, ()).error(code::CONTRADICTION, message).note(note))
+        input.field_fact(field, ()).error(code::CONTRADICTION, message).note(note)
     };
     if version < Version::FIRST_WITH_ACL {
         let message =
             msg!("the default ACL needs RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, version);
         let help = "set `acl.enabled: false` to run an open cluster, and restrict it with `networkPolicy`";
-        return Some(error("version", message)?.help(help));
+        return Some(error("version", message).help(help));
     }
     if !input.values.acl.admin_secret.is_empty() {
         return None;
@@ -57,12 +57,12 @@ fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<D
     if !input.values.agent.enabled {
         let help = "set `acl.enabled: false` to run an open cluster. For ACL without the agent, name every Secret, and \
                     set `acl.sync` to `create`";
-        return Some(error("agent.enabled", msg!("the default ACL needs the agent"))?.help(help));
+        return Some(error("agent.enabled", msg!("the default ACL needs the agent")).help(help));
     }
     let fields = ["config", "configUnchecked"].map(|map| MANUAL_ACL_KEYS.map(|key| format!("broker.{map}.{key}")));
     let field = fields.as_flattened().iter().find(|field| input.loaded.is_set(field))?;
     let help = "set `acl.enabled: false` to leave ACL to your own config, or remove this key";
-    Some(error(field, msg!("`{}` conflicts with the default ACL", field))?.help(help))
+    Some(error(field, msg!("`{}` conflicts with the default ACL", field)).help(help))
 }
 
 /// Returns the Job for the Secrets that the values do not name.

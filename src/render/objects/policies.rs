@@ -66,7 +66,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 
 fn policy_object(cluster: &Cluster, mut selector: StringMap, (component, name, ports): Policy) -> Object {
     // An open cluster's Pods keep running if its upgrade stops. A policy must not expose them.
-    if cluster.network_policies.is_none() && component.role().is_some_and(|role| cluster.is_enforcing(role)) {
+    if cluster.network_policies.is_none() {
         selector.insert(ENFORCING_LABEL.0.to_owned(), ENFORCING_LABEL.1.to_owned());
     }
     let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));

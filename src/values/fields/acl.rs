@@ -3,19 +3,12 @@
 use super::common::{AGENT_RESOURCES, COMMON};
 use crate::values::Permission;
 use crate::values::schema::{Field, Fields, Kind, defaults, format};
-use crate::yaml::{Entry, Mapping, Node, Value};
+use crate::yaml::{Node, Value, list, mapping};
 
 /// Returns the users of values that have neither `acl.users` nor `acl.adminSecret`.
 pub(crate) fn default_users() -> Value {
-    let row = |fields: Vec<(&str, Value)>| {
-        let mut mapping = Mapping::new();
-        for (key, value) in fields {
-            mapping.insert(Entry { key: key.to_owned(), key_location: None, value: Node::generated(value) });
-        }
-        Node::generated(mapping)
-    };
-    let rules = ["topic", "group"].map(|resource| row(vec![(resource, "*".into())]));
-    let app = row(vec![("name", "app".into()), ("rules", rules.to_vec().into())]);
+    let rules = ["topic", "group"].map(|resource| mapping([(resource, "*".into())]));
+    let app = Node::generated(mapping([("name", "app".into()), ("rules", list(rules))]));
     vec![defaults::section_with_defaults(&[User::FIELDS], Some(&app))].into()
 }
 

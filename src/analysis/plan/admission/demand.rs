@@ -11,6 +11,7 @@ use crate::analysis::plan::rollout::Strategy;
 use crate::analysis::plan::side::Object;
 use crate::analysis::plan::{Severity, acl_sync};
 use crate::cluster::memory::minimum_usage;
+use crate::cluster::secrets::SECRETS_COMPONENT;
 use crate::k8s::admission::{Admission, Pod, Violation};
 
 /// The most PVCs that are looked up by name for one claim template. The others count as new.
@@ -235,7 +236,7 @@ fn replicas(workload: &ObjectVersion<'_>) -> u32 {
 fn stall_severity(workload: &ObjectVersion<'_>) -> Severity {
     let is_server = workload.workload().is_some() && !workload.is_auxiliary();
     if is_server
-        || matches!(workload.component_label(), Some("topics" | "secrets"))
+        || matches!(workload.component_label(), Some("topics" | SECRETS_COMPONENT))
         || acl_sync::is_sync_object(workload)
     {
         Severity::Stop
