@@ -27,7 +27,11 @@ await_removal() {
 
 case ${1-} in
 alive) reports alive ;;
-in-sync | ready) reports ready ;;
+in-sync | ready)
+  # A broker that would lock out the clients of an open cluster only replicates.
+  [ ! -e "$state/rmq-open" ] || { cat "$state/rmq-open" && exit 1; }
+  reports ready
+  ;;
 live)
   IFS= read -r reason 2> /dev/null < "$state/must-restart" || exit 0
   echo "$reason"

@@ -17,8 +17,8 @@ pub(crate) const NAME_SERVERS_OPTION: &str = "-Drmq.nameServers";
 /// The JVM option by which a name server tells its own cluster from those that join it.
 pub(crate) const CLUSTER_OPTION: &str = "-Drmq.cluster";
 
-/// The JVM option with the broker that a server asks whether the cluster is still open (`LockoutGuard.java`).
-pub(crate) const FIRST_BROKER_OPTION: &str = "-Drmq.firstBroker";
+/// The JVM option with the brokers that a server asks whether the cluster is still open (`LockoutGuard.java`).
+pub(crate) const FIRST_BROKERS_OPTION: &str = "-Drmq.firstBrokers";
 
 /// The label of the Pods that enforce ACL. The default NetworkPolicies select no other Pod.
 pub(crate) const ENFORCING_LABEL: (&str, &str) = ("rmq.dev/acl", "enforced");

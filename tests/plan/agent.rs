@@ -100,6 +100,18 @@ fn the_upgrade_from_15b44d42_assesses_acl() {
     }
 }
 
+/// An init container gets the Job's service account token too.
+#[test]
+fn a_secrets_job_with_an_added_init_container_is_not_assessed() {
+    let old = render("acl: {adminSecret: rocketmq-admin}");
+    let patch = "patches:\n- target: {kind: Job}\n  merge: {spec: {template: {spec: {initContainers: \
+                 [{name: extra, image: 'busybox:1'}]}}}}";
+    for (patches, is_assessed) in [("", true), (patch, false)] {
+        let assessment = assess(&old, &render(&format!("acl: {{users: []}}\n{patches}")));
+        assert_eq!(assessment.not_assessed.is_empty(), is_assessed, "{}", plan_text(&assessment));
+    }
+}
+
 #[test]
 fn controllers_that_lose_the_agent_can_lose_elections() {
     for values in ["{}", "controller: {placement: namesrv}"] {

@@ -6,7 +6,7 @@ use super::verdict::{Verdict, harmful, reported_elsewhere_if};
 use super::{Effect, Severity};
 use crate::cluster::Role;
 use crate::cluster::access_control::{
-    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKER_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKERS_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
     NAME_SERVERS_OPTION,
 };
 use crate::diagnostic::msg;
@@ -21,7 +21,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     Some(match path {
         ["containers", _, "args", MEMBERS_OPTION] if is_switched => assess_switch(pair, change),
         // A new cluster name or broker port is assessed in the brokers' config.
-        ["containers", _, "args", CLUSTER_OPTION | FIRST_BROKER_OPTION] => Verdict::Covered,
+        ["containers", _, "args", CLUSTER_OPTION | FIRST_BROKERS_OPTION] => Verdict::Covered,
         ["containers", _, "args", MEMBERS_OPTION | NAME_SERVERS_OPTION] if changes_only_domain(change) => {
             Verdict::Covered
         }

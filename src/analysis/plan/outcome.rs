@@ -13,7 +13,7 @@ use super::{Effect, Severity};
 use crate::analysis::connectivity::BlockedConnection;
 use crate::analysis::survival::{CutOff, Messages, Sending};
 use crate::cluster::Role;
-use crate::cluster::access_control::FIRST_BROKER_OPTION;
+use crate::cluster::access_control::FIRST_BROKERS_OPTION;
 use crate::cluster::reach::{self, Position};
 use crate::diagnostic::{Message, msg};
 
@@ -65,9 +65,9 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
     }
 }
 
-/// Returns true if the new brokers refuse to start (`LockoutGuard.java`), because the old ones have no ACL users.
+/// Returns true if the new brokers never become ready (`LockoutGuard.java`), because the old ones have no ACL users.
 fn stops_at_lockout_guard(comparison: &Comparison<'_>) -> bool {
-    let has_guard = comparison.new.objects.iter().any(|object| object.json.contains(FIRST_BROKER_OPTION));
+    let has_guard = comparison.new.objects.iter().any(|object| object.json.contains(FIRST_BROKERS_OPTION));
     has_guard && !comparison.old.stores_acl_users()
 }
 

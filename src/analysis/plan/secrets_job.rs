@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::comparison::ObjectVersion;
 use super::json::Lookup;
-use super::topics::runs_agent;
+use super::topics::{has_only_rendered_init_containers, runs_agent};
 use super::verdict::{Verdict, harmless_if};
 use crate::cluster::secrets::SECRETS_COMPONENT;
 
@@ -26,7 +26,11 @@ pub(super) fn assess_added(object: &ObjectVersion<'_>) -> Verdict {
                 && *value.at("roleRef.name") == identity.name
                 && value.items("subjects").iter().all(names_account)
         }
-        _ => matches!(value.pod_spec().items("containers"), [container] if runs_agent(container, SECRETS_COMPONENT)),
+        _ => {
+            let pod = value.pod_spec();
+            matches!(pod.items("containers"), [container] if runs_agent(container, SECRETS_COMPONENT))
+                && has_only_rendered_init_containers(pod)
+        }
     };
     harmless_if(is_unpatched, "the Job only creates missing Secrets")
 }

@@ -65,11 +65,12 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
         |script: &str| script == scripts::TOPICS || digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
         container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_known_script);
-    (runs_agent(container, "topics") || runs_script)
-        && pod
-            .items("initContainers")
-            .iter()
-            .all(|container| matches!(container.text("name"), Some("credentials" | IMAGE_CHECK_CONTAINER)))
+    (runs_agent(container, "topics") || runs_script) && has_only_rendered_init_containers(pod)
+}
+
+pub(super) fn has_only_rendered_init_containers(pod: &Value) -> bool {
+    let mut names = pod.items("initContainers").iter().map(|container| container.text("name"));
+    names.all(|name| matches!(name, Some("credentials" | IMAGE_CHECK_CONTAINER)))
 }
 
 /// Records a verdict on each topic and consumer group that is added to, changed in or removed from the topics Job.

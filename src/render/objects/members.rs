@@ -5,7 +5,7 @@ use minijinja::context;
 use super::metadata::{Metadata, release_selector, string_map_subtree};
 use super::{ObjectRenderer, network, pod};
 use crate::cluster::access_control::{
-    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKER_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
+    ADMINISTRATOR_DIR, ADMINISTRATOR_VOLUME, CLUSTER_OPTION, FIRST_BROKERS_OPTION, GUESTS_OPTION, MEMBERS_OPTION,
     NAME_SERVERS_OPTION,
 };
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
@@ -49,18 +49,19 @@ pub(super) fn name_server_options(cluster: &Cluster) -> Vec<String> {
     options
 }
 
-/// Returns the JVM option that keeps a server from starting while the cluster is still open.
+/// Returns the JVM option that keeps a server from enforcing ACL while the cluster is still open.
 ///
-/// The only name server or controller starts anyway. It rejects no client, and without it the old brokers would fail.
+/// Controllers and a sole name server start anyway. They reject no client, and the old brokers would fail without them.
 pub(super) fn lockout_option(cluster: &Cluster, role: Role) -> Option<String> {
-    let has_peers = match role {
-        Role::NameServer => *cluster.name_servers.replicas > 1,
-        Role::Controller => cluster.controllers.as_ref().is_some_and(|controllers| *controllers.replicas > 1),
-        _ => true,
+    let is_guarded = match role {
+        Role::NameServer => *cluster.name_servers.replicas > 1 && !cluster.has_embedded_controllers(),
+        role => role != Role::Controller,
     };
-    let first = cluster.groups.first()?.members.first()?;
-    (has_peers && cluster.has_agent() && cluster.is_enforcing(role))
-        .then(|| format!("{FIRST_BROKER_OPTION}={}:{}", first.fqdn, first.port))
+    // The second broker responds while the first one restarts.
+    let brokers = cluster.groups.first()?.members.iter().take(2);
+    let addresses: Vec<String> = brokers.map(|broker| format!("{}:{}", broker.fqdn, broker.port)).collect();
+    (is_guarded && cluster.has_agent() && cluster.is_enforcing(role))
+        .then(|| format!("{FIRST_BROKERS_OPTION}={}", addresses.join(",")))
 }
 
 fn service_option(cluster: &Cluster, option: &str, service: &str) -> Option<String> {

@@ -15,6 +15,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReplicaState {
+    pub master_address: Option<String>,
     /// The master epoch, which increases with each election.
     pub master_epoch: u64,
     /// The `SyncStateSet`: the master and the replicas that can be elected.

@@ -186,14 +186,19 @@ pub fn colocate_master_with_controller(release: &Release) -> Result<()> {
     Ok(())
 }
 
+/// Asks the controllers to elect the broker with this advertised address.
+pub fn request_election(release: &Release, group: &str, address: &str) -> Result<()> {
+    let (leader, _) = leader_controller(release)?;
+    elect_master(leader, release.administrator()?.as_ref(), CLUSTER_NAME, group, address).map(drop)
+}
+
 /// Makes an in-sync broker the master of its group, and waits until the other brokers follow it.
 pub fn elect(release: &Release, broker: &PodHandle) -> Result<()> {
     let (group, _) = broker.name.rsplit_once('-').context("a broker without an ordinal")?;
     let (master_address, master) = faults::await_master(release, group)?;
     if master.name != broker.name {
         let address = release.advertised_address(broker)?;
-        let (leader, _) = leader_controller(release)?;
-        elect_master(leader, release.administrator()?.as_ref(), CLUSTER_NAME, group, &address)?;
+        request_election(release, group, &address)?;
         let elected = faults::await_failover(release, group, &master_address)?;
         Assertion::OneMaster.check(elected == address, || format!("{elected} is the master instead of {address}"))?;
         faults::await_healthy(release, group, BROKERS_PER_GROUP)?;

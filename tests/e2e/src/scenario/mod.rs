@@ -284,6 +284,7 @@ pub const ALL: &[&Scenario] = &[
     &acl::sync::BY_HELM,
     &acl::new_brokers::SCENARIO,
     &acl::rollouts::UPGRADED,
+    &acl::rollouts::UPGRADED_OLDEST,
     &acl::rollouts::ENABLED,
     &acl::rollouts::VERSION_5_5_1,
     &production::SCENARIO,

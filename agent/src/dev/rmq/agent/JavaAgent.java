@@ -45,7 +45,7 @@ public final class JavaAgent {
             if (words.contains("proxy")) {
                 ProxyHealth proxy = new ProxyHealth(client, pod, System.getenv());
                 proxy.awaitMaster();
-                // The first broker may have been down before.
+                // The first brokers may have been down before.
                 LockoutGuard.check(pod);
                 Client.daemon(proxy::report).start();
             } else if (words.contains("broker")) {
@@ -103,6 +103,9 @@ public final class JavaAgent {
         EventLoop loop = new EventLoop(client, pod);
         BrokerGuard guard =
                 new BrokerGuard(pod.group(), hasElections, new Random().nextLong(), loop);
+        if (LockoutGuard.isBlocked()) {
+            guard.onBlocked();
+        }
         loop.run(
                 guard,
                 () -> {

@@ -132,6 +132,11 @@ public final class BrokerParts {
             reportMissing("the administrator of the Secret", e);
         }
         try {
+            BlockedBroker.install(broker);
+        } catch (IOException | LinkageError | RuntimeException e) {
+            reportMissing("a record of whether its clients have passwords", e);
+        }
+        try {
             if (Boolean.getBoolean(Relay.PROPERTY)) {
                 Forwarding.install(broker);
                 System.out.println("rmq-agent: forwarding is enabled");

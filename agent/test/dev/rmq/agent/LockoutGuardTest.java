@@ -23,29 +23,47 @@ public class LockoutGuardTest {
 
     private final Properties config = new Properties();
 
-    private boolean locksOut(AclState firstBroker) throws IOException {
-        return LockoutGuard.locksOut(firstBroker, config, new File(directory.getRoot(), "marker"));
+    private boolean blocks(AclState cluster) throws IOException {
+        return LockoutGuard.blocks(cluster, config, new File(directory.getRoot(), "marker"));
     }
 
     @Test
     public void remembersAnOpenBrokerUntilItHasAcl() throws IOException {
-        assertFalse(locksOut(NOT_RUNNING));
-        assertFalse(locksOut(UNKNOWN));
-        assertTrue(locksOut(OPEN));
-        assertTrue(locksOut(NOT_RUNNING));
-        assertTrue(locksOut(UNKNOWN));
-        assertFalse(locksOut(HAS_ACL));
+        assertFalse(blocks(NOT_RUNNING));
+        assertFalse(blocks(UNKNOWN));
+        assertTrue(blocks(OPEN));
+        assertTrue(blocks(NOT_RUNNING));
+        assertTrue(blocks(UNKNOWN));
+        assertFalse(blocks(HAS_ACL));
+        assertFalse(blocks(UNKNOWN));
     }
 
     @Test
     public void aUsedStoreNeedsItsUsersOrAClusterWithAcl() throws IOException {
         config.setProperty("storePathRootDir", directory.getRoot().toString());
         config.setProperty(AclState.USERS_KEY, "provider.LocalAuthenticationMetadataProvider");
-        assertFalse(locksOut(NOT_RUNNING));
+        assertFalse(blocks(NOT_RUNNING));
         directory.newFile("checkpoint");
-        assertTrue(locksOut(NOT_RUNNING));
-        assertFalse(locksOut(HAS_ACL));
+        assertTrue(blocks(NOT_RUNNING));
+        assertFalse(blocks(HAS_ACL));
         directory.newFolder("config", "users");
-        assertFalse(locksOut(NOT_RUNNING));
+        assertFalse(blocks(NOT_RUNNING));
+
+        LockoutGuard.markStore(directory.getRoot().toString(), false);
+        assertTrue(blocks(NOT_RUNNING));
+        assertFalse(blocks(HAS_ACL));
+        LockoutGuard.markStore(directory.getRoot().toString(), true);
+        assertFalse(blocks(NOT_RUNNING));
+    }
+
+    @Test
+    public void onlyAReplicaWithoutDledgerKeepsRunning() {
+        assertFalse(LockoutGuard.isReplica(config));
+        config.setProperty("brokerRole", "SYNC_MASTER");
+        assertFalse(LockoutGuard.isReplica(config));
+        config.setProperty("brokerRole", "SLAVE");
+        assertTrue(LockoutGuard.isReplica(config));
+        config.setProperty("enableDLegerCommitLog", "true");
+        assertFalse(LockoutGuard.isReplica(config));
     }
 }

@@ -14,11 +14,12 @@ use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::accounts::check_anonymous_rejected;
 use crate::scenario::gaps::log_note;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, aging, faults, topics, upgrade};
+use crate::scenario::{ROCKETMQ_5, RunTier, Scenario, aging, controllers, faults, topics, upgrade};
 use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -36,7 +37,6 @@ const NAMESPACE: &str = "chaos";
 const SETTINGS: &str =
     "proxy.replicas=1,broker.jvm.direct=null,broker.jvm.heap=384Mi,broker.resources.limits.memory=8Gi";
 
-const SERVERS: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
 const CHOICES: [&str; 2] = ["acl.enabled: false", "acl.enforce: false"];
 const TIMEOUT: Duration = Duration::from_mins(5);
 
@@ -56,10 +56,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut clients = start_clients(&release, ANONYMOUS, ["normal", "ordered"])?;
     inject(&mut clients, "the new defaults are applied", || {
         Assertion::ApiServer.label_error(release.apply(&release.objects))?;
-        Assertion::Rollout.label_error(await_stopped_rollouts(&release)).map(drop)
+        Assertion::Rollout.label_error(await_stopped_rollouts(&release, 1))?;
+        Assertion::Rollout.label_error(faults::await_rollout(&release, "controller"))
     })?;
-    inject(&mut clients, "the old master and the old proxy restart", || restart_old_pods(&release))?;
-    let stopped = Assertion::Rollout.label_error(await_stopped_rollouts(&release))?;
+    inject(&mut clients, "the new broker is elected", || elect_new_broker(&release))?;
+    inject(&mut clients, "the old master, name server and proxy restart", || restart_old_pods(&release))?;
+    inject(&mut clients, "a new broker is elected again", || elect_new_broker(&release))?;
+    let stopped = Assertion::Rollout.label_error(await_stopped_rollouts(&release, 2))?;
 
     inject(&mut clients, "acl.enforce: false", || roll_out(&release, &["--set", "acl.enforce=false"], &stopped))?;
     verify(clients, "without a password", measured)?;
@@ -99,46 +102,76 @@ fn verify(clients: Vec<Traffic>, state: &str, measured: &mut Measurements) -> Re
     Ok(())
 }
 
-/// Waits until each kind of server has one new Pod, which logs both choices. Fails if a new Pod is ever ready.
-fn await_stopped_rollouts(release: &Release) -> Result<Vec<Arc<PodHandle>>> {
+/// Waits until one proxy, and `count` name servers and brokers, are new and log both choices.
+/// Fails if one of them is ever ready.
+fn await_stopped_rollouts(release: &Release, count: usize) -> Result<Vec<Arc<PodHandle>>> {
+    let expected = [("namesrv", count), ("broker", count), ("proxy", 1)];
     let mut stopped: Vec<Arc<PodHandle>> = Vec::new();
     let result = wait_for("stopped rollouts", TIMEOUT, || {
         release.testbed.kubelet.ensure_no_failures()?;
         stopped.clear();
-        for pod in SERVERS.iter().flat_map(|component| release.pods(component)) {
-            let Ok(live) = release.testbed.client().get_live(&pod.object_reference()) else { continue };
-            if live["metadata"]["labels"]["rmq.dev/acl"] != "enforced" {
-                continue;
-            }
+        for pod in expected.iter().flat_map(|(component, _)| new_pods(release, component)) {
             ensure!(!pod.snapshot().is_ready, "{} enforces ACL", pod.name);
             let log = release.pod_logs(&pod.name);
-            if pod.snapshot().restarts > 0 && CHOICES.iter().all(|choice| log.contains(choice)) {
+            if CHOICES.iter().all(|choice| log.contains(choice)) {
                 stopped.push(pod);
             }
         }
         std::thread::sleep(Duration::from_secs(1));
-        let count = |component: &str| stopped.iter().filter(|pod| pod.name.contains(component)).count();
-        Ok(SERVERS.iter().all(|component| count(component) == 1).then_some(()))
+        let found = |component: &str| stopped.iter().filter(|pod| pod.name.contains(component)).count();
+        Ok(expected.iter().all(|(component, count)| found(component) == *count).then_some(()))
     });
     let names: Vec<&str> = stopped.iter().map(|pod| pod.name.as_str()).collect();
-    result.with_context(|| format!("only {names:?} have stopped"))?;
+    result.with_context(|| format!("{names:?} have stopped"))?;
     Ok(stopped)
 }
 
-/// Both read their ConfigMaps again. A deleted broker Pod would return with the new template, so its containers are
-/// killed instead.
+fn new_pods(release: &Release, component: &str) -> Vec<Arc<PodHandle>> {
+    let mut pods = release.pods(component);
+    pods.retain(|pod| {
+        let live = release.testbed.client().get_live(&pod.object_reference());
+        live.is_ok_and(|live| live["metadata"]["labels"]["rmq.dev/acl"] == "enforced")
+    });
+    pods
+}
+
+/// Waits until all brokers are in sync and an old one is the master. Returns that Pod and the epoch.
+fn await_old_master(release: &Release) -> Result<(Arc<PodHandle>, u64)> {
+    let found = wait_for("an old master with two replicas", TIMEOUT, || {
+        let state = controllers::group_state(release, BROKER_GROUP).unwrap_or_default();
+        let master = state.master_address.as_ref().and_then(|address| release.pod_advertising(address).ok());
+        let master = master.filter(|master| new_pods(release, "broker").iter().all(|new| new.uid != master.uid));
+        Ok(master.filter(|_| state.in_sync_replicas.len() == BROKERS_PER_GROUP).map(|pod| (pod, state.master_epoch)))
+    });
+    Assertion::OneMaster.label_error(found)
+}
+
+/// Elects a new broker, as the controllers may after a failure. It must serve no client, and must switch over.
+fn elect_new_broker(release: &Release) -> Result<()> {
+    let (_, epoch) = await_old_master(release)?;
+    let address = release.advertised_address(&*release.pod("rocketmq-broker-2")?)?;
+    let socket = release.with_admin_client(|cluster| cluster.resolve_address(&address))?;
+    let response = Request::new(RequestCode::BrokerRuntime).send(socket, TIMEOUT).map(drop);
+    let is_unavailable = response.as_ref().is_err_and(|error| error.to_string().contains("only replicates"));
+    Assertion::Accounts.check(is_unavailable, || format!("{address} responds to a client with {response:?}"))?;
+
+    controllers::request_election(release, BROKER_GROUP, &address)?;
+    let (_, new_epoch) = await_old_master(release)?;
+    Assertion::OneMaster.check(new_epoch >= epoch + 2, || format!("{address} was not elected after epoch {epoch}"))
+}
+
+/// The broker and the name server return with the new template. The proxy returns with the old one.
 fn restart_old_pods(release: &Release) -> Result<()> {
-    // The harness expects an answer from every running name server, and the new one never listens.
-    let name_server = release.pod("rocketmq-namesrv-2")?;
-    name_server.keep_down()?;
-    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
-    faults::kill_and_await_restart(release, &master)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP - 1)?;
-    name_server.allow_restart();
+    let delete = |pod: &PodHandle| release.testbed.client().delete(&pod.object_reference(), &json!({}));
+    let (master, _) = await_old_master(release)?;
+    delete(&master)?;
+    delete(&*release.pod("rocketmq-namesrv-0")?)?;
+    Assertion::Rollout.label_error(await_stopped_rollouts(release, 2))?;
+    await_old_master(release)?;
 
     let ready_proxy = || release.pods("proxy").into_iter().find(|pod| pod.snapshot().is_ready && !pod.is_deleted());
     let old = ready_proxy().context("no proxy is ready")?;
-    release.testbed.client().delete(&old.object_reference(), &json!({}))?;
+    delete(&old)?;
     let replaced =
         wait_for("replacement of the old proxy", TIMEOUT, || Ok(ready_proxy().filter(|new| new.uid != old.uid)));
     Assertion::Ready.label_error(replaced).map(drop)

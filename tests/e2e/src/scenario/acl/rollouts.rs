@@ -15,24 +15,24 @@ use crate::testbed::BROKERS_PER_GROUP;
 
 pub const UPGRADED: Scenario = Scenario {
     name: "upgraded-acl",
-    description: "an ACL cluster from the last rmq without the ACL provider is upgraded under load; no message is lost",
+    description: "an ACL cluster from rmq 15b44d42 is upgraded under load; no message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: |harness, measured| {
-        let release = prepare(harness)?;
-        let old = std::fs::read_to_string(harness.testbed.tools.project.join("tests/e2e/released/acl.yaml"))?;
-        let old = Release::from_objects(&harness.testbed, NAMESPACE, parse_objects(&harness.testbed, NAMESPACE, &old)?);
-        Assertion::ApiServer.label_error(old.apply(&old.objects))?;
-        roll_out(&old, &release, &[crate::scenario::upgrade::PIN], measured)?;
-        harness.delete_release(&release)
-    },
+    run: |harness, measured| upgrade(harness, "synced", "acl-provider.yaml", measured),
+};
+
+pub const UPGRADED_OLDEST: Scenario = Scenario {
+    name: "upgraded-acl-oldest",
+    description: "like `upgraded-acl`, but from the last rmq without the ACL provider",
+    run: |harness, measured| upgrade(harness, NAMESPACE, "acl.yaml", measured),
+    ..UPGRADED
 };
 
 pub const ENABLED: Scenario = Scenario {
     name: "acl-enabled",
     description: "ACL is enabled on a running cluster in the steps of docs/security.md; no message is lost",
     run: |harness, measured| {
-        let release = prepare(harness)?;
+        let release = prepare(harness, NAMESPACE)?;
         let old = release.upgrade(&["--set", OPEN])?;
         roll_out(&old, &release, &["acl.enforce=false", "acl.enforce=true"], measured)?;
         harness.delete_release(&release)
@@ -46,7 +46,7 @@ pub const VERSION_5_5_1: Scenario = Scenario {
             fails over",
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1],
     run: |harness, measured| {
-        let release = prepare(harness)?;
+        let release = prepare(harness, NAMESPACE)?;
         roll_out(&release.upgrade(&[])?, &release, &["version=5.5.1"], measured)?;
         harness.delete_release(&release)
     },
@@ -56,12 +56,22 @@ pub const VERSION_5_5_1: Scenario = Scenario {
 const NAMESPACE: &str = "upgraded";
 const USER: [&str; 2] = ["orders", ORDERS_PASSWORD];
 
-fn prepare(harness: &mut Harness) -> Result<Release> {
+fn prepare(harness: &mut Harness, namespace: &str) -> Result<Release> {
     harness.delete_shared_cluster()?;
     let arguments = ["-f", "tests/e2e/values/acl-replicated.yaml"];
-    let release = Release::prepare(&harness.testbed, NAMESPACE, &arguments, |_| Ok(()))?;
+    let release = Release::prepare(&harness.testbed, namespace, &arguments, |_| Ok(()))?;
     add_password_secrets(&release)?;
     Ok(release)
+}
+
+/// Upgrades the manifests of a file in tests/e2e/released, which name this namespace.
+fn upgrade(harness: &mut Harness, namespace: &str, file: &str, measured: &mut Measurements) -> Result<()> {
+    let (release, testbed) = (prepare(harness, namespace)?, &harness.testbed);
+    let old = std::fs::read_to_string(testbed.tools.project.join("tests/e2e/released").join(file))?;
+    let old = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &old)?);
+    Assertion::ApiServer.label_error(old.apply(&old.objects))?;
+    roll_out(&old, &release, &[crate::scenario::upgrade::PIN], measured)?;
+    harness.delete_release(&release)
 }
 
 /// Applies `release` over the running `old` with each `--set` argument in turn, then kills the master.

@@ -21,6 +21,9 @@ public final class BrokerGuard extends StateMachine {
     /** A master asks for a switchover when no controller responds for this long. */
     private static final int ISOLATED_MS = 1000;
 
+    /** A blocked master tries a switchover at this interval. */
+    private static final int BLOCKED_INTERVAL_MS = 10_000;
+
     private final boolean hasElections;
     private final Poll poll = new Poll(this);
     private final Fence fence = new Fence(this);
@@ -33,6 +36,9 @@ public final class BrokerGuard extends StateMachine {
     private Lease lease;
     private Switchover switchover;
     private Departure departure;
+    private boolean isStopping;
+    private boolean isBlocked;
+    private long switchoverAt = NEVER;
 
     /**
      * Creates a guard.
@@ -45,14 +51,22 @@ public final class BrokerGuard extends StateMachine {
         this.hasElections = hasElections;
     }
 
+    /** Reports that this broker serves no client of its open cluster, so it must not be master. */
+    public void onBlocked() {
+        isBlocked = true;
+    }
+
     /** Reports that the preStop hook is waiting. {@code relay} is null without forwarding. */
     public void onPreStop(long time, Relay relay) {
         if (switchover != null || departure != null) {
             return;
         }
+        isStopping = true;
         onTick(time);
         if (group.controllers.isEmpty()) {
             actions.finishPreStop();
+        } else if (isBlocked) {
+            switchover = Switchover.toOpenReplica(this);
         } else if (relay != null) {
             departure = new Departure(this, relay, seniority);
         } else {
@@ -82,8 +96,13 @@ public final class BrokerGuard extends StateMachine {
             controllers.step(TICK_MS);
             if (switchover.step()) {
                 switchover = null;
-                actions.finishPreStop();
+                if (isStopping) {
+                    actions.finishPreStop();
+                }
             }
+        } else if (isMaster && mustResign()) {
+            switchoverAt = now;
+            switchover = Switchover.toOpenReplica(this);
         } else if (status != null) {
             controllers.step(isMaster || !wasReady ? INTERVAL_MS : REPLICA_INTERVAL_MS);
         }
@@ -101,6 +120,10 @@ public final class BrokerGuard extends StateMachine {
         boolean isSwitchingOver =
                 switchover != null || departure != null && departure.isSwitchingOver();
         fence.step(status, lease, !isSwitchingOver);
+    }
+
+    private boolean mustResign() {
+        return isBlocked && !isStopping && since(switchoverAt) >= BLOCKED_INTERVAL_MS;
     }
 
     private void reportHealth() {

@@ -1,5 +1,7 @@
 package dev.rmq.agent.ha;
 
+import dev.rmq.agent.remoting.Request;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,6 +74,7 @@ final class Switchover {
 
     private Member target;
     private boolean isAnnounced;
+    private boolean isMasterBlocked;
     private Call fencing;
     private Call election;
     private Call demotion;
@@ -103,6 +106,13 @@ final class Switchover {
         readBack = new Poll(machine);
         drain = new Poll(machine);
         machine.controllers.refresh();
+    }
+
+    /** Replaces this Pod's blocked broker with a replica that serves clients without passwords. */
+    static Switchover toOpenReplica(StateMachine machine) {
+        Switchover switchover = new Switchover(machine, machine.group.self, "serves no client");
+        switchover.isMasterBlocked = true;
+        return switchover;
     }
 
     /** Returns true when the switchover has ended, with or without a new master. */
@@ -163,7 +173,8 @@ final class Switchover {
         }
         // Replicas may ask the name servers before the new master registers, so the old master
         // advertises the new one. If it is stopping, the new master must not wait for it.
-        String learner = machine.group.isSelf(master.advertised) ? "asyncLearner=true\n" : "";
+        boolean isStopping = machine.group.isSelf(master.advertised) && !isMasterBlocked;
+        String learner = isStopping ? "asyncLearner=true\n" : "";
         fencing =
                 machine.send(address, config.update(fence, target.host, learner), FENCE_TIMEOUT_MS);
         candidates.forEach(candidate -> followers.add(new Follower(machine, candidate)));
@@ -202,7 +213,9 @@ final class Switchover {
             checks.add(machine.send(address, Requests.config(), StateMachine.REQUEST_TIMEOUT_MS));
             for (Member candidate : candidates) {
                 String at = machine.group.addressOf(candidate);
-                checks.add(machine.send(at, Requests.haStatus(), StateMachine.REQUEST_TIMEOUT_MS));
+                Request status =
+                        isMasterBlocked ? Requests.haStatus().unsigned() : Requests.haStatus();
+                checks.add(machine.send(at, status, StateMachine.REQUEST_TIMEOUT_MS));
             }
         }
         return false;

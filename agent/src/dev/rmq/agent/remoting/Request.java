@@ -30,6 +30,12 @@ public final class Request {
         return this;
     }
 
+    /** Omits the signature, so that a broker which enforces ACL rejects the request. */
+    public Request unsigned() {
+        isSigned = false;
+        return this;
+    }
+
     /** Sets a header field and returns this request. */
     public Request with(String field, Object value) {
         fields.put(field, value.toString());

@@ -5,6 +5,7 @@ import static dev.rmq.agent.ha.Servers.MASTER;
 import static dev.rmq.agent.ha.Servers.RECEIVING;
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_ELECT_MASTER;
 import static dev.rmq.agent.remoting.RequestCode.CONTROLLER_GET_SYNC_STATE_DATA;
+import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_HA_STATUS;
 import static dev.rmq.agent.remoting.RequestCode.GET_KVLIST_BY_NAMESPACE;
 import static dev.rmq.agent.remoting.RequestCode.PUT_KV_CONFIG;
 import static dev.rmq.agent.remoting.RequestCode.TCP_PROBE;
@@ -14,6 +15,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import dev.rmq.agent.json.Json;
+import dev.rmq.agent.remoting.AclState;
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Response.Outcome;
 
@@ -91,6 +94,27 @@ public class BrokerGuardTest {
         assertEquals(0, servers.preStopsFinished);
         servers.controller(2, 5, "12").run(1000);
         assertEquals(1, servers.preStopsFinished);
+    }
+
+    @Test
+    public void aBlockedMasterSwitchesOverAndRemainsAnOrdinaryReplica() {
+        start(false).onBlocked();
+        lead();
+        Response blocked = new Response(14, AclState.BLOCKED, Json.parse("{}"), new byte[0], 1);
+        servers.respond("b1:10911", GET_BROKER_HA_STATUS, blocked)
+                .respond("b2:10911", GET_BROKER_HA_STATUS, blocked)
+                .config(LOCAL, 2, "b0", 6)
+                .run(8000);
+        assertEquals(Collections.emptyList(), servers.sent(UPDATE_BROKER_CONFIG));
+
+        servers.status("b1:10911", RECEIVING).run(3000);
+        String fence = servers.sent(UPDATE_BROKER_CONFIG).get(0);
+        assertEquals(LOCAL + " {}minInSyncReplicas=1002\nbrokerIP2=b1\nbrokerPermission=6", fence);
+        servers.config(LOCAL, 1002, "b1", 6).run(4000);
+        assertTrue(servers.sent(CONTROLLER_ELECT_MASTER).get(0).contains("brokerId=2"));
+        servers.controller(1, 5, "012").status(LOCAL, RECEIVING).run(2000);
+        assertTrue(servers.log.toString(), servers.log.toString().contains("switchover finished"));
+        assertEquals(0, servers.preStopsFinished);
     }
 
     @Test
