@@ -29,8 +29,8 @@ jobs:
         - e2e --all --shard 10/10
         - e2e --all --real
         - e2e --real acl-defaults
-        - e2e argo-cd argo-cd-labels argo-cd-unpinned
-        - e2e flux-helm-release flux-kustomization
+        - e2e argo-cd-defaults argo-cd argo-cd-labels argo-cd-unpinned
+        - e2e flux-defaults flux-helm-release flux-kustomization
         - e2e chaos-soak
         - e2e chaos-soak-others
         - e2e endurance

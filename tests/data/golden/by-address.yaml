@@ -278,7 +278,7 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:30011"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:30011,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:30015"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -709,7 +709,6 @@ spec:
         - "-Dtls.server.mode=disabled"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:30011"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -966,7 +965,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-562052
+  name: rocketmq-secrets-b883ad
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
@@ -1762,7 +1761,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:30011"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:30011,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:30015"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

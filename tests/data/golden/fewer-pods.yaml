@@ -250,7 +250,6 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -513,7 +512,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-983806
+  name: rocketmq-secrets-1c8cf9
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
@@ -1040,7 +1039,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

@@ -204,7 +204,7 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -548,7 +548,6 @@ spec:
         - "-Dtls.client.trustCertPath=/run/tls-ca/ca.crt"
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=controller"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -821,7 +820,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-d2d0c2
+  name: rocketmq-secrets-ea0c7a
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
@@ -1383,7 +1382,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1929,7 +1928,7 @@ spec:
         - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
         - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
         - "-XX:ActiveProcessorCount=4"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

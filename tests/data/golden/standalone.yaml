@@ -186,7 +186,7 @@ spec:
         - "-Drmq.members=rocketmq-members.default.svc.cluster.local"
         - "-Drmq.nameServers=rocketmq-namesrv-headless.default.svc.cluster.local"
         - "-Drmq.cluster=DefaultCluster"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -402,7 +402,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-3f26a0
+  name: rocketmq-secrets-f92489
   namespace: default
   labels:
     app.kubernetes.io/component: secrets
@@ -792,7 +792,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
@@ -1240,7 +1240,7 @@ spec:
         - "-Drocketmq.acl.plain.file=../../../run/rocketmq/users.yml"
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-g1-headless.default.svc.cluster.local"
-        - "-Drmq.firstBroker=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
+        - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911"
         - "-javaagent:/opt/rmq-agent/rmq-agent.jar=classes"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"

@@ -334,6 +334,8 @@ pub const ALL: &[&Scenario] = &[
     &recovery::behind::SCENARIO,
     &recovery::clone::SCENARIO,
     &tasks::SCENARIO,
+    &gitops::defaults::ARGO_CD,
+    &gitops::defaults::FLUX,
     &gitops::lifecycle::ARGO_CD,
     &gitops::label_tracking::SCENARIO,
     &gitops::unpinned::SCENARIO,

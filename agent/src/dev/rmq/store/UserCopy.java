@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.alibaba.fastjson2.JSON;
 
+import dev.rmq.agent.remoting.AclState;
+
 import org.apache.rocketmq.auth.authentication.enums.UserType;
 import org.apache.rocketmq.auth.authentication.factory.AuthenticationFactory;
 import org.apache.rocketmq.auth.authentication.model.User;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Copies another broker's ACL users to a broker that has none, such as one on a new volume.
@@ -107,9 +110,9 @@ final class UserCopy {
         return sources;
     }
 
-    /** Does nothing if this broker already has an ordinary user. */
+    /** Does nothing if this broker already has an ordinary user, or if the source has no ACL. */
     void from(BrokerOuterAPI api, String source) throws Exception {
-        if (hasUsers()) {
+        if (hasUsers() || !hasAcl(api, source)) {
             return;
         }
         List<UserInfo> accounts = list(api, source, RequestCode.AUTH_LIST_USER, UserInfo.class);
@@ -127,6 +130,13 @@ final class UserCopy {
         if (hasUsers()) {
             System.out.println("rmq-agent: copied ACL users from " + source);
         }
+    }
+
+    private static boolean hasAcl(BrokerOuterAPI api, String source) throws Exception {
+        RemotingCommand request =
+                RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CONFIG, null);
+        String config = new String(MetadataCopy.read(api, source, request, TIMEOUT_MS), UTF_8);
+        return Pattern.compile("(?m)^" + AclState.USERS_KEY + "=\\S").matcher(config).find();
     }
 
     private boolean hasUsers() {

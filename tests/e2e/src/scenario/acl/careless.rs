@@ -152,7 +152,7 @@ fn elect_new_broker(release: &Release) -> Result<()> {
     let address = release.advertised_address(&*release.pod("rocketmq-broker-2")?)?;
     let socket = release.with_admin_client(|cluster| cluster.resolve_address(&address))?;
     let response = Request::new(RequestCode::BrokerRuntime).send(socket, TIMEOUT).map(drop);
-    let is_unavailable = response.as_ref().is_err_and(|error| error.to_string().contains("only replicates"));
+    let is_unavailable = response.as_ref().is_err_and(|error| format!("{error:#}").contains("only replicates"));
     Assertion::Accounts.check(is_unavailable, || format!("{address} responds to a client with {response:?}"))?;
 
     controllers::request_election(release, BROKER_GROUP, &address)?;

@@ -151,8 +151,7 @@ impl<'a> Lifecycle<'a> {
         log_progress("the tool's object is deleted");
         self.deployer.delete()?;
         objects::await_no_pods(self.testbed())?;
-        let is_kept = !secrets.is_empty() && objects::generated_secrets(self.testbed())? == secrets;
-        Assertion::Persistence.check(is_kept, || format!("the tool has not kept the Secrets {secrets:?}"))?;
+        objects::ensure_secrets(self.testbed(), &secrets)?;
         measured.notes.push(format!("{} PVCs kept their UIDs", self.claims.len()));
         objects::ensure_claims(self.testbed(), &self.claims)
     }

@@ -1,6 +1,7 @@
 //! Follows docs/guides/gitops.md with a real Argo CD and a real Flux.
 
 mod argo_cd;
+pub(super) mod defaults;
 mod flux;
 pub(super) mod label_tracking;
 pub(super) mod lifecycle;

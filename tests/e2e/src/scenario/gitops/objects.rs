@@ -39,6 +39,12 @@ pub(super) fn generated_secrets(testbed: &Testbed) -> Result<Uids> {
     Ok(secrets)
 }
 
+pub(super) fn ensure_secrets(testbed: &Testbed, expected: &Uids) -> Result<()> {
+    let live = generated_secrets(testbed)?;
+    Assertion::Persistence
+        .check(!live.is_empty() && live == *expected, || format!("the Secrets are {live:?}, not {expected:?}"))
+}
+
 pub(super) fn ensure_claims(testbed: &Testbed, expected: &Uids) -> Result<()> {
     let live = claims(testbed)?;
     Assertion::Persistence
