@@ -36,8 +36,6 @@ pub mod pipeline;
 
 // Linters skip hidden modules. These modules are therefore not hidden from clippy or from the link check of `cargo
 // xtask prove doc`.
-#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
-pub mod analysis;
 #[cfg(feature = "cli")]
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod cli;
@@ -46,9 +44,15 @@ pub mod clients;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod cluster;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
+pub mod discovery;
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod i18n;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod k8s;
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
+pub mod lint;
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
+pub mod plan;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod post_render;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
@@ -56,28 +60,34 @@ pub mod render;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod rocketmq;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
+pub mod status;
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
+pub mod survival;
+#[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod sys;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod values;
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod yaml;
 
+mod connectivity;
 mod embedded;
+mod load;
 mod macros;
 
 #[doc(inline)]
 pub use {
-    analysis::plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
-    analysis::status::{Answers, BrokerGroupStatus, Check, CheckState, Health, Status},
-    analysis::survival::{Assessment as SurvivalAssessment, Failure, Outcome},
     clients::addresses::{Address, addresses},
     clients::connectivity::{Answer, Connectivity},
     clients::coredns::{Strategy, merge::MergeAction},
     cluster::reach::{Access, Position, Reach, Verdict},
     cluster::{Cluster, RequestedRelease},
     i18n::Language,
+    plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
     post_render::Config as PostRenderConfig,
     render::Rendered,
+    status::{Answers, BrokerGroupStatus, Check, CheckState, Health, Status},
+    survival::{Assessment as SurvivalAssessment, Failure, Outcome},
     values::Input,
 };
 

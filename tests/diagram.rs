@@ -4,12 +4,12 @@
 
 use std::path::Path;
 
-use rmq::analysis::survival::{Failure, Outcome, Sending, Setup};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::output::diagram::{Diagram, SvgOptions, Width, svg};
 use rmq::pipeline;
+use rmq::survival::{Failure, Outcome, Sending, Setup};
 use rmq::values::Input;
 
 fn diagram_from_values(text: &str) -> Diagram {

@@ -101,31 +101,9 @@ fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item =
 
 #[test]
 fn modules_import_only_lower_layers() {
-    assert_layers("imports", module_imports());
-}
-
-#[test]
-fn analyses_import_only_lower_analyses() {
-    let mut imports = BTreeMap::<String, BTreeSet<String>>::new();
-    for path in files_under("src/analysis/", ".rs") {
-        let Some((module, file)) = path.trim_start_matches("src/analysis/").split_once('/') else { continue };
-        let code = read_code(&path);
-        let depth = file.split('/').filter(|part| *part != "mod.rs").count() + 1;
-        for prefix in ["crate::analysis::".to_owned(), "super::".repeat(depth)] {
-            // Skip `use super::*` in inline tests, but not a grouped import, which gives an empty name.
-            let code = code.replace("use super::*", "");
-            imports
-                .entry(module.to_owned())
-                .or_default()
-                .extend(identifiers_after(&code, &prefix).filter(|other| other != module));
-        }
-    }
-    assert_layers("analyses", imports);
-}
-
-fn assert_layers(table: &str, module_imports: BTreeMap<String, BTreeSet<String>>) {
+    let module_imports = module_imports();
     let mut lower_modules = BTreeSet::new();
-    for layer in architecture_table(table).iter().map(|row| backticked_names(&row[0])) {
+    for layer in architecture_table("imports").iter().map(|row| backticked_names(&row[0])) {
         for module in &layer {
             let used = module_imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
             let upward: Vec<&String> = used.difference(&lower_modules).collect();

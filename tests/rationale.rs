@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
+use rmq::lint;
 use rmq::pipeline;
 use rmq::render::Rendered;
 use rmq::render::rationale::{self, Anchor};

@@ -4,10 +4,10 @@
 
 use std::path::Path;
 
-use rmq::analysis::discovery::{Config, DiscoveredComponent, Finder, Image, Inventory, Listener, Workload};
 use rmq::cluster::Role;
 use rmq::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, RequestedRelease};
 use rmq::diagnostic::source::Sources;
+use rmq::discovery::{Config, DiscoveredComponent, Finder, Image, Inventory, Listener, Workload};
 use rmq::k8s::documents;
 use rmq::output::manifest;
 use rmq::pipeline;

@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::cmp::Reverse;
 
-use crate::analysis::load::input_kind::InputKind;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
 use crate::i18n::chinese;
 use crate::k8s::documents;
+use crate::load::input_kind::InputKind;
 use crate::output::text::{Colour, Context};
 use crate::output::{MessageFormat, concise, github, grouped, helm_findings, helm4, json, one_line, sarif, text};
 use crate::values::{self, Input};

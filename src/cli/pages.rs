@@ -1,10 +1,10 @@
 //! The documentation of each code and alert, for `rmq explain` and SARIF.
 
-use crate::analysis::lint;
 use crate::diagnostic::code;
 use crate::embedded::{EmbeddedText, embed};
 use crate::i18n::Language;
 use crate::i18n::chinese;
+use crate::lint;
 
 /// Each rule's code, English page and Chinese page. build.rs lists docs/rules.
 const PAGES: &[(&str, EmbeddedText, EmbeddedText)] = include!(concat!(env!("OUT_DIR"), "/rule_pages.rs"));
@@ -76,7 +76,7 @@ mod tests {
     #[test]
     fn every_code_has_a_page_with_a_fix_in_both_languages() {
         let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
-        let codes = codes.chain(crate::analysis::status::CODES.iter().copied());
+        let codes = codes.chain(crate::status::CODES.iter().copied());
         for code in codes.chain(code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code)) {
             for language in [Language::English, Language::Chinese] {
                 let fix = language.pick("Fix", "解决办法");

@@ -2,10 +2,10 @@
 
 use super::escape::markdown as markdown_line;
 use super::{json, one_line};
-use crate::analysis::plan::{Assessment, ChangeNote, Effect, Severity};
 use crate::diagnostic::Message;
 use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
+use crate::plan::{Assessment, ChangeNote, Effect, Severity};
 
 const UNCHANGED: Localized = Localized("No changes.", "没有任何变化。");
 const COMPARED_OBJECTS_UNCHANGED: Localized =

@@ -8,12 +8,12 @@ use serde::Serialize;
 use super::addresses::format_table;
 use super::json::{self, Finding};
 use super::translator::Translator;
-use crate::analysis::status::format::{duration, list};
-use crate::analysis::status::{
-    Answers, BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, FailedRequests, Gap, Health, Status,
-};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Message, msg};
+use crate::status::format::{duration, list};
+use crate::status::{
+    Answers, BrokerGroupStatus, Check, CheckState, ConsumerGroupStatus, FailedRequests, Gap, Health, Status,
+};
 
 /// The number of servers whose failed requests the text lists. The JSON output lists all.
 const MAX_LISTED_FAILURES: usize = 20;

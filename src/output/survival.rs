@@ -5,10 +5,10 @@ mod assumptions;
 use serde::Serialize;
 
 use super::{json, one_line};
-use crate::analysis::survival::{
+use crate::i18n::{Language, Localized};
+use crate::survival::{
     AnyZone, Assessment, Assumption, CutOff, Failure, GroupOutcome, LossCause, Messages, Outcome, Reason, Sending,
 };
-use crate::i18n::{Language, Localized};
 
 const IF_ONE_NODE_FAILS: Localized = Localized("If any one node fails", "任意一个节点故障时");
 const IF_TWO_NODES_FAIL: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");

@@ -4,17 +4,17 @@
 //! whether one client can connect, and [`Address`](crate::clients::addresses::Address), a row of the address table.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
-use crate::analysis::connectivity;
-use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
-use crate::analysis::lint::files::{address_findings, cap_at_warning};
-use crate::analysis::load::{discover, load, rendered};
 use crate::clients::code::AclUsers;
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
+use crate::connectivity;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
+use crate::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::k8s::documents::Identity;
+use crate::lint::files::{address_findings, cap_at_warning};
+use crate::load::{discover, load, rendered};
 use crate::render;
 use crate::values::Input;
 use crate::yaml::Node;

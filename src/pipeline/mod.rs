@@ -14,22 +14,22 @@ mod status;
 mod survey;
 mod survival;
 
-use crate::analysis::lint::values::checked_cluster;
 use crate::cluster::acl_users::SYNC_COMPONENT;
 use crate::cluster::secrets::SECRETS_COMPONENT;
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostics, Report, Severity};
 use crate::i18n::Language;
+use crate::lint::values::checked_cluster;
 use crate::render::install_notes::{self, ApplyCommands};
 use crate::render::{Rendered, helm, patch, render_patched, render_selected};
 use crate::values::{self, Input};
 
-pub use crate::analysis::lint::charts::add_chart_origins;
-#[cfg(feature = "cli")]
-pub(crate) use crate::analysis::lint::files::lint_unless_duplicates;
-pub use crate::analysis::lint::files::{LintReport, lint};
 pub use crate::import;
+pub use crate::lint::charts::add_chart_origins;
+#[cfg(feature = "cli")]
+pub(crate) use crate::lint::files::lint_unless_duplicates;
+pub use crate::lint::files::{LintReport, lint};
 pub(crate) use crate::post_render::stream::ChangedObject;
 pub use crate::post_render::stream::{
     Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,

@@ -1,11 +1,11 @@
 //! `plan`: converts the old and the new input to manifests, and compares them.
 
 use super::input_kind::manifest_files;
-use crate::analysis::plan::{self, Assessment, Side, Traffic};
 use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
 use crate::k8s::documents;
+use crate::plan::{self, Assessment, Side, Traffic};
 use crate::post_render::Config;
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};

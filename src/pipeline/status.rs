@@ -1,8 +1,8 @@
 //! `status`: assesses the health of a running cluster from a snapshot.
 
-use crate::analysis::status::{self, Status};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Code, Report};
+use crate::status::{self, Status};
 
 /// Assesses a snapshot that the script of `rmq status --collector` printed. The `ignored` checks do not affect the
 /// verdict.

@@ -1,15 +1,15 @@
 //! The data for a diagram of third-party manifests: the components, the endpoints, and the findings of each workload.
 
-use crate::analysis::connectivity;
-use crate::analysis::discovery::{ConfigText, FileId, Inventory, ObjectPath, Workload};
-use crate::analysis::lint::files::lint_loaded;
-use crate::analysis::load::{LoadedInput, load};
 use crate::cluster::Role;
 use crate::cluster::model::{Model, WorkloadFinding};
 use crate::cluster::reach::Access;
+use crate::connectivity;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report, code};
+use crate::discovery::{ConfigText, FileId, Inventory, ObjectPath, Workload};
 use crate::k8s::documents::{self, Document, Object};
+use crate::lint::files::lint_loaded;
+use crate::load::{LoadedInput, load};
 
 /// An overview of the RocketMQ cluster that manifests describe.
 #[derive(Clone, Debug)]

@@ -1,14 +1,15 @@
 //! The effect of a failure on a cluster that values or manifests describe.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
-use crate::analysis::lint::files::check_items;
-use crate::analysis::load::rendered::MultiDocumentYaml;
-use crate::analysis::load::{LoadedInput, load};
-use crate::analysis::survival::{Assessment, Failure, Setup};
-use crate::analysis::{connectivity, lint};
 use crate::cluster::{Cluster, RequestedRelease};
+use crate::connectivity;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
+use crate::lint;
+use crate::lint::files::check_items;
+use crate::load::rendered::MultiDocumentYaml;
+use crate::load::{LoadedInput, load};
+use crate::survival::{Assessment, Failure, Setup};
 use crate::values::Input;
 
 /// Returns the outcome of each failure, with its assumptions. The inputs are values or third-party manifests.
@@ -235,7 +236,7 @@ mod manifest_tests;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::survival::{CutOff, Messages, Outcome, Reason, Sending};
+    use crate::survival::{CutOff, Messages, Outcome, Reason, Sending};
 
     /// Returns the outcome of `failure` for the cluster that the values in `text` describe.
     fn outcome(text: &str, failure: &Failure) -> Outcome {

@@ -4,9 +4,9 @@
 //! the Pod is replaced.
 
 use super::{Context, Effect, Pass, Steps, Trigger};
-use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
+use crate::discovery::{Config, DiscoveredComponent, FileId, Inventory, ObjectPath, Workload};
 use crate::k8s::documents::Object;
 use crate::rocketmq::properties;
 use crate::yaml::{FieldPath, Node, Value};

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
-use crate::analysis::discovery::volume::{self, Mount, Volume};
-use crate::analysis::discovery::{ConfigMap, ObjectPath, Variables, Workload};
+use crate::discovery::volume::{self, Mount, Volume};
+use crate::discovery::{ConfigMap, ObjectPath, Variables, Workload};
 use crate::k8s::digest;
 use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{Container, WorkloadKind};

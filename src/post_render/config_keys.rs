@@ -4,12 +4,12 @@
 //! The pass never changes the store path, name or address that is in effect.
 
 use super::{Context, Effect, Pass, Steps, Trigger};
-use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Image, Inventory, ObjectPath};
-use crate::analysis::lint;
 use crate::cluster::Role;
 use crate::cluster::agent::is_agent_setting;
 use crate::diagnostic::{Message, msg, nearest};
+use crate::discovery::{Config, DiscoveredComponent, FileId, Image, Inventory, ObjectPath};
 use crate::k8s::documents::Object;
+use crate::lint;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{
     self, ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, ValueProblem, check_value,

@@ -5,12 +5,12 @@
 
 use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
-use crate::analysis::discovery::{
+use crate::cluster::Role;
+use crate::diagnostic::{Message, msg};
+use crate::discovery::{
     Container, DiscoveredComponent, LaunchMethod, Program, ShellLine, StartCommand, Variables, has_shutdown_hook,
     shell, split_unquoted,
 };
-use crate::cluster::Role;
-use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view;
 use crate::render::shell_quote;

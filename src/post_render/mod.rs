@@ -26,7 +26,7 @@ mod target;
 use crate::diagnostic::{Message, msg};
 use memchr::memmem;
 
-use crate::analysis::discovery::{DiscoveredComponent, Inventory, ObjectPath, Workload, is_rendered_by_rmq};
+use crate::discovery::{DiscoveredComponent, Inventory, ObjectPath, Workload, is_rendered_by_rmq};
 use crate::k8s::documents::{self, Object};
 
 pub use checksum::Checksums;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::target::TargetWorkload;
-use crate::analysis::discovery::volume::VolumeSource;
-use crate::analysis::discovery::{Inventory, Workload};
 use crate::diagnostic::{Message, msg};
+use crate::discovery::volume::VolumeSource;
+use crate::discovery::{Inventory, Workload};
 use crate::yaml::{FieldPath, Node};
 
 pub(super) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";

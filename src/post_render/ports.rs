@@ -2,12 +2,12 @@
 
 use super::target::TargetWorkload;
 use super::{Context, Effect, Pass, Steps, Trigger};
-use crate::analysis::discovery::{
+use crate::cluster::DEFAULT_NODE_PORT_RANGE;
+use crate::diagnostic::{Message, msg};
+use crate::discovery::{
     Config, DiscoveredComponent, Inventory, ListenPorts, Listener, ObjectPath, Service, ServicePort, TargetPort,
     Workload, launch_strings,
 };
-use crate::cluster::DEFAULT_NODE_PORT_RANGE;
-use crate::diagnostic::{Message, msg};
 use crate::k8s::documents::Object;
 use crate::k8s::view::Container;
 use crate::rocketmq::lists;

@@ -4,10 +4,10 @@
 
 use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
-use crate::analysis::discovery::volume::{self, Mount, VolumeSource};
-use crate::analysis::discovery::{Config, Container, DiscoveredComponent, Image, Inventory};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
+use crate::discovery::volume::{self, Mount, VolumeSource};
+use crate::discovery::{Config, Container, DiscoveredComponent, Image, Inventory};
 use crate::k8s::documents::Object;
 use crate::k8s::view;
 use crate::yaml::{FieldPath, Node, Value, list, mapping};

@@ -1,6 +1,6 @@
 //! Serializes label selectors.
 
-use crate::analysis::discovery::{Expression, Selector};
+use crate::discovery::{Expression, Selector};
 use crate::yaml::{Value, list, mapping};
 
 /// Returns a selector as a Kubernetes `LabelSelector`.

@@ -5,7 +5,7 @@
 //! combines `rollingUpdate` with `Recreate`.
 
 use super::{Context, Effect, Steps};
-use crate::analysis::discovery::Workload;
+use crate::discovery::Workload;
 use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{FieldPath, Node, Value, mapping};

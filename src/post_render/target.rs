@@ -1,8 +1,8 @@
 //! The RocketMQ workload that a hardening pass is working on.
 
 use super::{Context, Effect};
-use crate::analysis::discovery::{Container, DiscoveredComponent, Workload};
 use crate::cluster::Role;
+use crate::discovery::{Container, DiscoveredComponent, Workload};
 use crate::k8s::documents::Object;
 use crate::k8s::view::{self, PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Node};

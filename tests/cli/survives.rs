@@ -26,7 +26,7 @@ fn manifests_get_the_same_verdict_as_their_values() {
 /// This input gets two verdicts, each starting with "If any". RMQ307 applies to both, but is printed once.
 #[test]
 fn a_warning_is_printed_once_for_both_verdicts() {
-    let output = rmq(["survives", "-f", "src/analysis/lint/rules/page_cache_starved/bad.yaml"]).run();
+    let output = rmq(["survives", "-f", "src/lint/rules/page_cache_starved/bad.yaml"]).run();
     assert_eq!(output.stdout.matches("If any ").count(), 2, "{}", output.stdout);
     assert_eq!(output.stderr.matches("warning[RMQ307]").count(), 1, "{}", output.stderr);
 }

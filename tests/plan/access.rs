@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use rmq::analysis::plan::Severity;
+use rmq::plan::Severity;
 use serde_json::{Value, json};
 
 use crate::{assess, plan_text, worst_severity};

@@ -1,6 +1,6 @@
 //! `rmq plan` for upgrades from the shell scripts of older releases to the Java agent, and between agent builds.
 
-use rmq::analysis::plan::{Assessment, Severity};
+use rmq::plan::{Assessment, Severity};
 
 use super::{apply_replacements, assess, plan_text, read, render, try_render, worst_severity};
 

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::plan::Severity;
 use rmq::diagnostic::source::Sources;
+use rmq::plan::Severity;
 use rmq::{diagnostic, pipeline};
 use serde_json::{Value, json};
 use support::sweep;
@@ -22,7 +22,7 @@ fn warning_codes(values: &str) -> BTreeSet<String> {
 
 /// Returns the fixtures that are values, and that render.
 fn fixtures() -> Vec<Value> {
-    let rules = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/analysis/lint/rules")).unwrap();
+    let rules = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/lint/rules")).unwrap();
     let paths: BTreeSet<_> = rules.map(|rule| rule.unwrap().path().join("bad.yaml")).collect();
     let texts = paths.iter().filter_map(|path| std::fs::read_to_string(path).ok());
     texts.filter(|text| try_render(text, None).is_some()).map(|text| serde_yaml::from_str(&text).unwrap()).collect()

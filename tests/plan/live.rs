@@ -1,6 +1,6 @@
 //! `rmq plan` with live objects as the old state. The e2e tests also cover this with a real API server.
 
-use rmq::analysis::plan::Severity;
+use rmq::plan::Severity;
 
 use crate::{apply_replacements, assess, plan_text, read, render, worst_severity};
 

@@ -13,11 +13,11 @@ mod sweep;
 mod values;
 mod zones;
 
-use rmq::analysis::plan::{Assessment, Severity};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::pipeline;
+use rmq::plan::{Assessment, Severity};
 use rmq::values::Input;
 
 /// Assesses the change between two texts, each values or manifests. On failure, returns the formatted diagnostics.

@@ -1,6 +1,6 @@
 //! Changes of third-party manifests.
 
-use rmq::analysis::plan::{Assessment, Severity};
+use rmq::plan::{Assessment, Severity};
 
 use crate::{apply_replacements, assess, plan_text, worst_severity};
 

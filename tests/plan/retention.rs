@@ -1,6 +1,6 @@
 //! `rmq plan` on changes to the effective retention and the deletion batch.
 
-use rmq::analysis::plan::Severity;
+use rmq::plan::Severity;
 
 use crate::live::render_as_live;
 use crate::{apply_replacements, assess, plan_text, render, worst_severity};

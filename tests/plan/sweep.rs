@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::plan::{self, Assessment, Side};
 use rmq::diagnostic::source::Sources;
+use rmq::plan::{self, Assessment, Side};
 use serde_json::Value;
 use support::sweep;
 

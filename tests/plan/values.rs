@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use rmq::analysis::plan::Severity;
 use rmq::i18n::Language;
 use rmq::output;
+use rmq::plan::Severity;
 
 use crate::{apply_replacements, assert_golden, assess, plan_text, read, render, try_assess, worst_severity};
 

@@ -1,6 +1,6 @@
 //! `rmq plan` on changes to the rules that spread Pods across zones.
 
-use rmq::analysis::plan::{Assessment, Severity};
+use rmq::plan::{Assessment, Severity};
 
 use crate::live::render_as_live;
 use crate::{assess, plan_text, worst_severity};

@@ -1,7 +1,7 @@
 //! Applies each `field: value` that a finding or an explanation proposes, and checks that it has the promised result.
 
-use rmq::analysis::lint::MODEL_RULES;
 use rmq::diagnostic::{Diagnostic, Severity};
+use rmq::lint::MODEL_RULES;
 use rmq::values::ROOT;
 use rmq::values::schema::find;
 

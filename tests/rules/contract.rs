@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::{CODES, MODEL_RULES};
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
+use rmq::lint::{CODES, MODEL_RULES};
 use support::chinese::assert_translated;
 
 use crate::call::{list_file_names, project_path, read};
@@ -30,7 +30,7 @@ fn codes_are_sorted_unique_and_named_in_kebab_case() {
     assert!(CODES.is_sorted_by_key(|code| code.number), "{CODES:?}");
     let mut codes: Vec<Code> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).collect();
     codes.extend(rule_codes());
-    codes.extend_from_slice(rmq::analysis::status::CODES);
+    codes.extend_from_slice(rmq::status::CODES);
     assert_eq!(codes.iter().map(|code| code.number).collect::<BTreeSet<_>>().len(), codes.len());
     assert_eq!(codes.iter().map(|code| code.name).collect::<BTreeSet<_>>().len(), codes.len());
     for code in codes {

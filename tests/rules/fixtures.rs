@@ -6,12 +6,12 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::{MODEL_RULES, ModelRule};
 use rmq::diagnostic::{Severity, code};
+use rmq::lint::{MODEL_RULES, ModelRule};
 
 use crate::call::{RenderResult, project_path, read, render, values_files};
 
-pub(crate) const RULES_DIRECTORY: &str = "src/analysis/lint/rules";
+pub(crate) const RULES_DIRECTORY: &str = "src/lint/rules";
 
 pub(crate) fn rule_directory(rule: &ModelRule) -> String {
     format!("{RULES_DIRECTORY}/{}", rule.code.name.replace('-', "_"))

@@ -4,10 +4,10 @@
 
 use std::fmt::Write;
 
-use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::cluster::{self, RequestedRelease};
 use rmq::diagnostic::Diagnostic;
 use rmq::diagnostic::source::Sources;
+use rmq::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::pipeline::{self, LintReport};
 use rmq::render;
 use rmq::values::{self, Input};

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
-use rmq::analysis::survival::{Assessment, Failure, Setup};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Severity;
 use rmq::diagnostic::source::Sources;
+use rmq::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::output::manifest;
 use rmq::pipeline;
+use rmq::survival::{Assessment, Failure, Setup};
 use rmq::values::Input;
 use rmq::yaml::write;
 

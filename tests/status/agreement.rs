@@ -1,9 +1,9 @@
 //! `status`, `survives` and `plan` get the same failed servers of the default cluster, and must agree on whether
 //! producers can send. Servers of one role are alike, so their numbers cover every combination.
 
-use rmq::analysis::plan::Severity;
-use rmq::analysis::survival::{Failure, Sending};
 use rmq::cluster::RequestedRelease;
+use rmq::plan::Severity;
+use rmq::survival::{Failure, Sending};
 use rmq::values::Input;
 use rmq::{CheckState, Health, Sources, pipeline};
 use serde_json::{Value, json};

@@ -55,7 +55,7 @@ fn every_collected_field_is_classified() {
     assert_eq!(collected.symmetric_difference(&classified).collect::<Vec<_>>(), [&""; 0]);
 
     // The compiler rejects a deserialized field that nothing reads.
-    let checks = ["src/analysis/status", "src/cluster/retention.rs"].map(|path| sources(&root.join(path))).concat();
+    let checks = ["src/status", "src/cluster/retention.rs"].map(|path| sources(&root.join(path))).concat();
     let checks = checks.replace('_', "").to_lowercase();
     for field in ASSESSED.to_lowercase().split(' ') {
         assert!(

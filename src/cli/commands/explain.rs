@@ -6,10 +6,10 @@ use super::{Subcommand, flags, string_arg, string_args};
 use crate::cli::emit::Session;
 use crate::cli::{client_errors, io, links, pages};
 
-use crate::analysis::lint;
 use crate::cli::language::label;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::i18n::Language;
+use crate::lint;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
 

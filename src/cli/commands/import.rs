@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, string_arg};
-use crate::analysis::load::input_kind::InputKind;
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
+use crate::load::input_kind::InputKind;
 use crate::pipeline::import::{Imported, import};
 
 pub(super) const COMMAND: Subcommand = Subcommand {

@@ -2,14 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::lint;
-use crate::analysis::load::input_kind::InputKind;
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, code, msg};
 use crate::k8s::documents::{self, Encoding};
+use crate::lint;
+use crate::load::input_kind::InputKind;
 use crate::pipeline;
 use crate::render::shell_quote;
 use crate::values::Input;

@@ -3,7 +3,6 @@
 use clap::{Arg, ArgMatches};
 
 use super::{flags, string_arg};
-use crate::analysis::plan::check_label_tracking;
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::cluster::{RequestedRelease, naming};
@@ -12,6 +11,7 @@ use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::pipeline;
+use crate::plan::check_label_tracking;
 use crate::sys::live::{Failure, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request};
 
 /// An error quotes the end of kubectl's stderr, because retries repeat their message before it.

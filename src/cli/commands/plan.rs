@@ -6,12 +6,12 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, live, paths, string_arg};
-use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::{Diagnostics, Message, msg};
 use crate::output;
 use crate::pipeline;
+use crate::plan::Severity;
 use crate::sys::live::Query;
 use crate::values::Input;
 

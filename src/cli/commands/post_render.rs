@@ -2,11 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::analysis::load::input_kind::InputKind;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::documents;
+use crate::load::input_kind::InputKind;
 use crate::output::{report, results};
 use crate::pipeline::{self, PostRendered};
 use crate::post_render::{self, Config};

@@ -5,15 +5,15 @@ use std::path::PathBuf;
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, live, paths, string_arg, string_args};
-use crate::analysis::lint;
-use crate::analysis::load::input_kind::InputKind;
-use crate::analysis::status::{self, Health, collector};
 use crate::cli::emit::{Session, colour_mode};
 use crate::cli::io;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
+use crate::lint;
+use crate::load::input_kind::InputKind;
 use crate::output;
 use crate::pipeline;
+use crate::status::{self, Health, collector};
 use crate::sys::live::Query;
 
 pub(super) const COMMAND: Subcommand = Subcommand {

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use clap::{ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, string_arg, string_args};
-use crate::analysis::survival::{Assessment, Failure};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::Diagnostics;
 use crate::output;
 use crate::pipeline;
+use crate::survival::{Assessment, Failure};
 use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {

@@ -45,7 +45,7 @@ pub(crate) const CLUSTER_INPUT_LIMITS: InputLimits =
 
 /// The limits for a snapshot of `rmq status`.
 pub(crate) const SNAPSHOT_LIMITS: InputLimits =
-    InputLimits { max_bytes: crate::analysis::status::MAX_SNAPSHOT_BYTES as u64, ..TEXT_LIMITS };
+    InputLimits { max_bytes: crate::status::MAX_SNAPSHOT_BYTES as u64, ..TEXT_LIMITS };
 
 pub(crate) const STDIN_NAME: &str = "<stdin>";
 const MAX_STDIN_LINE_BYTES: u64 = 4096;

@@ -112,7 +112,7 @@ pub(crate) fn is_directory(path: &Path) -> bool {
 /// Reads a running cluster with kubectl. The second response has the claims that complete a snapshot.
 #[cfg(not(target_family = "wasm"))]
 pub(crate) fn fetch_live(request: &live::Request) -> (live::Response, Option<live::Response>) {
-    let response = live::fetch(request, crate::analysis::status::collector::toolbox_script);
+    let response = live::fetch(request, crate::status::collector::toolbox_script);
     let claims = live::fetch_claims(request, &response);
     (response, claims)
 }

@@ -2,12 +2,12 @@
 
 use super::labels;
 use super::model::{Client, Diagram, Pod, RoleChange};
-use crate::analysis::lint::code_sets;
-use crate::analysis::survival::{Assessment, CutOff, Outcome, Reason, Sending};
 use crate::cluster::model::WorkloadFinding;
 use crate::cluster::reach::Verdict;
 use crate::diagnostic::{Code, Severity};
 use crate::i18n::Language;
+use crate::lint::code_sets;
+use crate::survival::{Assessment, CutOff, Outcome, Reason, Sending};
 
 /// An error or simulated failure that the diagram shows instead of a client's connectivity verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,11 +3,9 @@
 use serde::Serialize;
 
 use super::{ObjectEntry, ReportWriter, Translator, label_with_template};
-use crate::analysis::discovery::{
-    DiscoveredComponent, Evidence, EvidenceKind, Image, Inventory, Unclassified, Workload,
-};
 use crate::cluster::Role;
 use crate::diagnostic::source::{LineIndex, Position, SourceId, Sources};
+use crate::discovery::{DiscoveredComponent, Evidence, EvidenceKind, Image, Inventory, Unclassified, Workload};
 use crate::output::one_line;
 
 /// Appends one line per discovered component, and one per unclassified container.

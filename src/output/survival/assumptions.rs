@@ -1,8 +1,8 @@
 //! The text of the assumptions that an outcome depends on.
 
 use super::join_names;
-use crate::analysis::survival::{Assumption, AssumptionKind};
 use crate::i18n::{Language, Localized};
+use crate::survival::{Assumption, AssumptionKind};
 
 /// Returns an assumption as a sentence.
 pub(super) fn describe(assumption: &Assumption, language: Language) -> String {

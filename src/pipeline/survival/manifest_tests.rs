@@ -1,7 +1,7 @@
 //! Failure outcomes for brokers in third-party manifests.
 
 use super::*;
-use crate::analysis::survival::{Messages, Sending};
+use crate::survival::{Messages, Sending};
 
 /// The effect on producers, the effect on messages, and a `(remaining, total)` broker count per group outcome.
 type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::lint::values::checked_cluster;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::Report;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::{self, Document, Object, Origin};
+use crate::lint::values::checked_cluster;
 use crate::post_render::{Config, images};
 use crate::render::helm::{self, HOOK_ANNOTATION};
 use crate::render::{Rendered, SOURCE_PREFIX, TEMPLATE_SOURCE_PREFIX, render_selected};

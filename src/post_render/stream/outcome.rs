@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::change::ChangedObject;
-use crate::analysis::discovery::Inventory;
-use crate::analysis::lint;
 use crate::cluster::model::Model;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
+use crate::discovery::Inventory;
 use crate::k8s::documents::{Identity, Origin};
+use crate::lint;
 use crate::yaml::edit::{CannotEdit, Edit};
 
 /// The post-rendered output, with a record of the changes.

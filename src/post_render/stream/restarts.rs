@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::change::ChangedObject;
-use crate::analysis::discovery::{Inventory, SplitGroup, Workload};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::discovery::{Inventory, SplitGroup, Workload};
 use crate::k8s::documents::Identity;
 use crate::post_render::{self, Effect, PlannedChange};
 use crate::render::shell_quote;

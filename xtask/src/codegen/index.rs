@@ -5,10 +5,10 @@ use std::fmt::Write;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use rmq::analysis::lint::{CODES, MODEL_RULES};
-use rmq::analysis::status;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::i18n::{Language, chinese};
+use rmq::lint::{CODES, MODEL_RULES};
+use rmq::status;
 
 use super::rules::read_rule_doc;
 

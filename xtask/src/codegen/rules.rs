@@ -4,20 +4,20 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use rmq::analysis::lint::{CODES, MODEL_RULES};
-use rmq::analysis::status;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Code, Diagnostics};
 use rmq::i18n::{Language, chinese};
+use rmq::lint::{CODES, MODEL_RULES};
 use rmq::output::concise;
 use rmq::pipeline;
+use rmq::status;
 use rmq::values::Input;
 
 use super::{GeneratedFiles, index};
 
-const RULES_DIR: &str = "src/analysis/lint/rules";
-const STATUS_RULES_DIR: &str = "src/analysis/status/rules";
+const RULES_DIR: &str = "src/lint/rules";
+const STATUS_RULES_DIR: &str = "src/status/rules";
 
 pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     let rules = MODEL_RULES.iter().map(|rule| RuleDocs::read(root, rule.code)).collect::<Result<Vec<_>>>()?;

@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Read as _};
 
-use rmq::analysis::status::collector;
+use rmq::status::collector;
 use rmq::sys::live::{self, Request};
 use wasi::Errno;
 

@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
-use crate::analysis::load::input_kind::InputKind;
 use crate::clients::coredns::Strategy;
 use crate::clients::coredns::merge::MergeAction;
 use crate::clients::coredns::remarks::POST_CHANGE_NOTES;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::{Diagnostics, Message, msg};
+use crate::load::input_kind::InputKind;
 use crate::output::diff;
 use crate::pipeline;
 use clap::{Arg, ArgMatches, Command};

@@ -5,12 +5,12 @@ use std::path::Path;
 
 use super::lint_together;
 use super::summary::{SkipReason, SkippedPaths};
-use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
+use crate::lint::{self, Relevance};
 use crate::pipeline::LintReport;
 
 /// Path substrings that suggest a RocketMQ file. If a file cannot be read, its path decides whether it is relevant.

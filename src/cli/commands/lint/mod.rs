@@ -6,10 +6,10 @@ mod summary;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::lint::{self, SkippedFile};
-use crate::analysis::load::input_kind::InputKind;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
+use crate::lint::{self, SkippedFile};
+use crate::load::input_kind::InputKind;
 use crate::pipeline::{self, LintReport};
 use crate::values::Input;
 use clap::{Arg, ArgAction, ArgMatches, Command};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::lint::SkippedFile;
 use crate::cli::language::label;
 use crate::diagnostic::{Diagnostics, Severity};
 use crate::i18n::{Language, Localized};
+use crate::lint::SkippedFile;
 use crate::output::grouped;
 
 /// The maximum number of skipped paths that the report lists for each skip reason.

@@ -52,7 +52,7 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
 
 fn failing_values() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for rule in std::fs::read_dir(process::project_root().join("src/analysis/lint/rules"))? {
+    for rule in std::fs::read_dir(process::project_root().join("src/lint/rules"))? {
         files.push(rule?.path().join("bad.yaml"));
     }
     files.retain(|file| file.is_file());

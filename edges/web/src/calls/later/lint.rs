@@ -1,10 +1,10 @@
 //! The web UI's equivalent of `rmq lint`: checks manifests and config files.
 
-use rmq::analysis::lint::{self, SkippedFile};
 use rmq::diagnostic::source::{Location, SourceId, Sources, Span};
 use rmq::diagnostic::{Diagnostics, Message, Report};
 use rmq::i18n::Language;
 use rmq::k8s::documents;
+use rmq::lint::{self, SkippedFile};
 use rmq::pipeline;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,5 @@
 //! Draws a cluster diagram like `rmq addresses -o svg`, and simulates failures like `rmq survives`.
 
-use rmq::analysis::survival::{Assessment, Failure, Setup};
 use rmq::cluster::model::Known;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -8,6 +7,7 @@ use rmq::i18n::Language;
 use rmq::output::diagram::{self, Diagram, SvgOptions, Width};
 use rmq::output::survival;
 use rmq::pipeline;
+use rmq::survival::{Assessment, Failure, Setup};
 use serde::{Deserialize, Serialize};
 
 use crate::request::Cluster;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use rmq::analysis::lint;
-use rmq::analysis::survival::Setup;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
+use rmq::lint;
 use rmq::output::diagram::{self, Diagram, SvgOptions, Width};
 use rmq::pipeline;
+use rmq::survival::Setup;
 use rmq::values::Input;
 use serde::Deserialize;
 
