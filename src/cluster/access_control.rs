@@ -1,7 +1,6 @@
 //! Who may connect, and which servers load the ACL provider (`agent/src/dev/rmq/acl`).
 
-use super::{Cluster, ConfigEntry, Fact, Role};
-use crate::values::AllowedClient;
+use super::{Cluster, ConfigEntry, Role};
 
 /// The config key that selects the class which decides what permissions a request needs.
 pub(crate) const PROVIDER_KEY: &str = "authorizationProvider";
@@ -28,18 +27,10 @@ pub(crate) const ADMINISTRATOR_VOLUME: &str = "rmq-administrator";
 pub(crate) const ADMINISTRATOR_DIR: &str = "/run/rmq-administrator";
 
 impl Cluster {
-    /// Returns `networkPolicy.clients`; `None` if every source may connect.
-    pub(crate) fn allowed_clients(&self) -> Option<&Fact<Vec<AllowedClient>>> {
-        self.resolved().clients.as_ref()
-    }
-
     /// Returns this cluster without ACL, if it has ACL only by default.
     pub(crate) fn without_default_acl(&self) -> Option<Self> {
         self.acl.as_ref().filter(|acl| acl.location.is_none())?;
-        let mut open = Self { acl: None, ..self.clone() };
-        let resolved = &mut open.brokers.process.workload.resolved;
-        (resolved.acl_sync, resolved.secrets_job) = (None, None);
-        Some(open)
+        Some(Self { acl: None, acl_process: None, generated_secrets: Vec::new(), ..self.clone() })
     }
 
     pub(crate) fn enforces_acl(&self) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Cluster;
-use crate::values::{AccessRule, AclPod, AclSync, Permission, SyncMode};
+use crate::values::{AccessRule, Permission, SyncMode};
 
 /// The key of the file in the sync's ConfigMap.
 pub(crate) const SYNC_FILE: &str = "users";
@@ -122,27 +122,22 @@ impl DeclaredUsers {
 }
 
 impl Cluster {
-    /// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
-    pub(crate) fn acl_sync(&self) -> Option<&AclSync> {
-        self.resolved().acl_sync.as_ref()
-    }
-
-    /// Returns the `aclSync` section, if the sync or the Secrets Job is rendered.
-    pub(crate) fn acl_pod(&self) -> Option<&AclPod> {
-        self.acl_sync().map(|sync| &sync.pod).or_else(|| Some(&self.secrets_job()?.pod))
+    /// Returns the mode of the ACL sync; `None` without ACL, or with `acl.sync: create`.
+    pub(crate) fn acl_sync(&self) -> Option<SyncMode> {
+        Some(self.acl.as_ref()?.sync).filter(|mode| *mode != SyncMode::Create)
     }
 
     /// Returns the ACL users; `None` without ACL.
     pub(crate) fn declared_users(&self) -> Option<DeclaredUsers> {
         let mut users = BTreeMap::new();
         for user in &self.acl.as_ref()?.users {
-            let is_monitor = self.acl_sync().is_some_and(|sync| sync.monitors.contains(&user.name));
+            let is_monitor = user.monitor && self.acl_sync().is_some();
             let mut declared = DeclaredUser { secret: user.secret.clone(), is_monitor, ..DeclaredUser::default() };
             for rule in &user.rules {
                 declared.add_rule(rule);
             }
             users.insert(user.name.clone(), declared);
         }
-        Some(DeclaredUsers { mode: self.acl_sync().map_or(SyncMode::Create, |sync| sync.mode), users })
+        Some(DeclaredUsers { mode: self.acl_sync().unwrap_or(SyncMode::Create), users })
     }
 }

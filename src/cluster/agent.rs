@@ -1,8 +1,8 @@
 //! Which Pods run the Java agent (`agent/`), and where they mount it.
 
 use super::retention::RESERVED_HOURS_KEY;
-use super::{Cluster, Fact, Role, naming};
-use crate::values::{Agent, Mode};
+use super::{Cluster, Role, naming};
+use crate::values::Mode;
 use crate::yaml::Node;
 
 /// The memory that the agent's JVM needs in addition to its heap.
@@ -21,33 +21,23 @@ pub(crate) fn is_agent_setting(key: &str, value: &str) -> bool {
 }
 
 impl Cluster {
-    /// Returns the `agent` section of the values. It is `None` only for a cluster that was not resolved from values.
-    pub(crate) fn agent(&self) -> Option<&Fact<Agent>> {
-        self.resolved().agent.as_ref()
-    }
-
     pub(crate) fn has_agent(&self) -> bool {
-        self.agent().is_none_or(|agent| agent.enabled)
-    }
-
-    /// Returns `broker.rollout.forward` if it is true.
-    pub(crate) fn requested_forwarding(&self) -> Option<&Fact<()>> {
-        self.resolved().forward.as_ref()
+        self.agent.enabled
     }
 
     /// Returns true if a stopping master forwards client requests to its successor.
     pub(crate) fn forwards(&self) -> bool {
         let is_possible = self.has_agent() && *self.mode == Mode::Controller;
-        is_possible && self.requested_forwarding().is_some() && self.version.is_tested_with_forwarding()
+        is_possible && self.brokers.forward.is_some() && self.version.is_tested_with_forwarding()
     }
 
     /// Returns true if the manifests include the ConfigMaps of the agent and the ACL provider.
     pub(crate) fn embeds_jars(&self) -> bool {
-        self.agent().is_none_or(|agent| agent.embed)
+        self.agent.embed
     }
 
     pub(crate) fn has_jars_in_image(&self) -> bool {
-        self.resolved().jars_in_image.is_some()
+        self.jars_in_image.is_some()
     }
 
     /// Returns true if the Pods of a role load a jar from the image, and so check its version first.
@@ -61,7 +51,7 @@ impl Cluster {
             _ if !self.has_agent() => false,
             Role::Broker => true,
             Role::Proxy => self.proxies.is_some(),
-            Role::Topics => self.topics.is_some() || self.acl_pod().is_some(),
+            Role::Topics => self.topics.is_some() || self.acl_process.is_some(),
             Role::Toolbox => self.needs_broker_groups_command(),
             Role::NameServer => !self.shares_name_servers(),
             Role::Controller => self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some()),

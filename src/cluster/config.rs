@@ -30,15 +30,13 @@ impl SharedLimit {
 impl Cluster {
     /// Returns the user's entries for a config file. There are none if no server reads the file.
     pub(crate) fn config_entries(&self, file: ConfigFile) -> Vec<ConfigEntry> {
-        let resolved = self.resolved();
-        let located = match file {
+        let entries = match file {
             ConfigFile::Broker => return [self.brokers.config.as_slice(), &self.brokers.config_unchecked].concat(),
-            ConfigFile::NameServer if !self.shares_name_servers() => &resolved.namesrv_config,
-            ConfigFile::Controller if self.controllers.is_some() => &resolved.controller_config,
-            ConfigFile::Proxy if self.proxies.is_some() => &resolved.proxy_config,
-            _ => return Vec::new(),
+            ConfigFile::NameServer => (!self.shares_name_servers()).then_some(&self.name_servers.config),
+            ConfigFile::Controller => self.controllers.as_ref().map(|controllers| &controllers.config),
+            ConfigFile::Proxy => self.proxies.as_ref().map(|proxies| &proxies.config),
         };
-        located.iter().cloned().map(|setting| ConfigEntry { key: setting.key, value: setting.value }).collect()
+        entries.cloned().unwrap_or_default()
     }
 
     pub(crate) fn config_entry(&self, file: ConfigFile, key: &str) -> Option<ConfigEntry> {

@@ -1,7 +1,7 @@
 //! RocketMQ Dashboard, which the values call `console`.
 
 use super::{Fact, Process};
-use crate::values::{Ingress, ServiceType};
+use crate::values::{Gateway, Ingress, ServiceType};
 use crate::yaml::Node;
 
 /// The variable that selects the address on which the console listens, and the value that admits no other Pod.
@@ -23,6 +23,8 @@ pub struct Console {
     pub(crate) node_port: Option<Fact<u16>>,
     /// The Ingress, if the values set a host for it.
     pub(crate) ingress: Option<Fact<Ingress>>,
+    /// The Gateway, if the values set a host for it.
+    pub(crate) gateway: Option<Fact<Gateway>>,
     /// How users authenticate.
     pub(crate) login: Login,
     /// True if the user allows exposing the console without authentication.
@@ -44,7 +46,7 @@ impl Console {
             variables.find(|variable| variable.get("name").and_then(Node::as_str) == Some(LISTEN_ADDRESS_VARIABLE));
         match own {
             Some(variable) => variable.get("value").and_then(Node::as_str) == Some(LOOPBACK),
-            None => self.login == Login::Nobody && !self.open && !self.is_outside(),
+            None => self.login == Login::None && !self.open && !self.is_outside(),
         }
     }
 
@@ -57,7 +59,7 @@ impl Console {
 
     /// Returns true if RocketMQ Dashboard needs session affinity, because its replicas do not share login sessions.
     pub(crate) fn has_sessions(&self) -> bool {
-        self.login != Login::Nobody && *self.replicas > 1
+        self.login != Login::None && *self.replicas > 1
     }
 
     /// Returns true if the image has the tag 2.1.0. That release's page sends its API requests to `localhost:8082`.
@@ -71,7 +73,7 @@ impl Console {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Login {
     /// No authentication: anyone who can reach the console has full access.
-    Nobody,
+    None,
     /// The users listed in the Secret with this name.
     Users(String),
     /// RocketMQ's ACL users.

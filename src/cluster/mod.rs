@@ -44,14 +44,16 @@ pub(crate) use resolve::tls_secret_command;
 pub use resolve::{RequestedRelease, resolve};
 pub(crate) use resolve::{certificate_command, password_command, secret_command};
 pub use role::Role;
+use secrets::GeneratedSecret;
 
 pub use crate::diagnostic::fact::Fact;
+use crate::diagnostic::source::Location;
 use crate::k8s::patch::Patch;
 use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
 use crate::values::{
-    Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Coordinator, Dashboard, DnsStrategy, Mode, OnConfigChange,
+    Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Agent, AllowedClient, Gateway, IpFamilyPolicy, ProxyIngress, Rebuild, Traffic, Values, Dashboard, DnsStrategy, Mode, OnConfigChange,
     Persistence, PodMonitor, ServiceType, StringMap, Tls, Topic, Workload,
 };
 use crate::yaml::Node;
@@ -72,6 +74,8 @@ pub struct Release {
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_field_names, reason = "RocketMQ and Kubernetes each have their own cluster")]
 pub struct Cluster {
+    /// The typed values. A setting that needs no source location and derives from no other is read here.
+    pub(crate) values: Arc<Values>,
     /// The name and Kubernetes namespace.
     pub(crate) release: Release,
     /// Extra labels for every object.
@@ -90,8 +94,10 @@ pub struct Cluster {
     pub(crate) accepts_data_loss: Fact<bool>,
     /// The image of name servers, brokers and tools.
     pub(crate) image: Image,
-    /// The time zone of all containers. Brokers interpret `deleteWhen` in this time zone.
-    pub(crate) timezone: String,
+    /// The agent's settings.
+    pub(crate) agent: Fact<Agent>,
+    /// `agent.inImage`, if it is true.
+    pub(crate) jars_in_image: Option<Fact<()>>,
     /// The DNS domain of the Kubernetes cluster.
     pub(crate) cluster_domain: String,
     /// How CoreDNS is configured to resolve the advertised names.
@@ -114,12 +120,22 @@ pub struct Cluster {
     pub(crate) acl: Option<Fact<Acl>>,
     /// The TLS settings, if enabled.
     pub(crate) tls: Option<Fact<Tls>>,
-    /// True if Pods set their UID and GID; otherwise the platform assigns them.
-    pub(crate) has_fixed_ids: bool,
+    /// The image, resources and Pod settings of the ACL sync and the Secrets Job, if either is rendered.
+    pub(crate) acl_process: Option<Process>,
+    /// The Secrets that a Job creates. The administrator's comes last, because the brokers start as soon as it exists.
+    pub(crate) generated_secrets: Vec<GeneratedSecret>,
+    /// `networkPolicy.clients`; `None` if every source may connect.
+    pub(crate) allowed_clients: Option<Fact<Vec<AllowedClient>>>,
+    /// The `ipFamilyPolicy` of every Service, if the values set one.
+    pub(crate) ip_family_policy: Option<IpFamilyPolicy>,
+    /// The size of each kind of PVC that a StorageClass provisions, with the name of that class.
+    pub(crate) provisioned_claims: Vec<(Fact<Quantity>, Fact<String>)>,
+    /// The resources of `rmq`'s init containers.
+    pub(crate) init_resources: Resources,
     /// Whether the values ask for NetworkPolicies; `None` for the default.
     pub(crate) network_policies: Option<bool>,
-    /// The logging settings of RocketMQ's servers.
-    pub(crate) logs: Logs,
+    /// The size of each server's log volume in bytes.
+    pub(crate) log_size_limit: Fact<u64>,
     /// RocketMQ Dashboard, if enabled.
     pub console: Option<Console>,
     /// The source of metrics.
@@ -137,10 +153,6 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    pub(crate) fn resolved(&self) -> &crate::values::Resolved {
-        &self.brokers.process.workload.resolved
-    }
-
     /// Returns true if the cluster has no name servers of its own, and uses those in `namesrv.join`.
     pub(crate) fn shares_name_servers(&self) -> bool {
         *self.name_servers.replicas == 0
@@ -163,6 +175,12 @@ impl Cluster {
         let Metrics::Brokers(port) = &self.metrics else { return None };
         let group_offset = if self.external.is_on_host_network() { group.index } else { 0 };
         Some(u32::from(*port) + group_offset)
+    }
+
+    /// Returns the resources of `rmq`'s containers that belong to none of the [`processes`](Self::processes).
+    pub(crate) fn helper_resources(&self) -> impl Iterator<Item = &Resources> {
+        let of_acl = self.acl_process.as_ref().map(|process| &process.memory.resources);
+        [&self.brokers.coordinator_resources, &self.init_resources].into_iter().chain(of_acl)
     }
 
     /// Returns the image, resources and Pod settings of every enabled component.
@@ -194,6 +212,14 @@ pub struct Process {
     pub(crate) memory: Memory,
     /// The user's Pod settings, such as affinity and sidecars.
     pub(crate) workload: Workload,
+    /// The number of zones that the Pods are spread across, for a server.
+    pub(crate) zones: Option<Fact<u32>>,
+    /// The source location of each entry of `jvm.options`.
+    pub(crate) jvm_option_locations: Vec<Option<Location>>,
+    /// The resources of the user's init containers and sidecars.
+    pub(crate) user_container_resources: Vec<Resources>,
+    /// The key by which the Pods ask to join a service mesh.
+    pub(crate) mesh_request: Option<Fact<&'static str>>,
 }
 
 impl Process {
@@ -287,6 +313,8 @@ pub struct NameServers {
     pub address_list: Arc<str>,
     /// The name servers of another cluster (`namesrv.join`), as `host:port`. Brokers also register with them.
     pub(crate) joined: Vec<Fact<String>>,
+    /// The user's config entries.
+    pub(crate) config: Vec<ConfigEntry>,
 }
 
 /// The controllers: a Raft group that elects the master of each broker group.
@@ -304,6 +332,8 @@ pub struct Controllers {
     pub address_list: Arc<str>,
     /// The size of each controller's volume.
     pub(crate) size: Quantity,
+    /// The user's config entries.
+    pub(crate) config: Vec<ConfigEntry>,
 }
 
 /// The settings shared by all broker groups.
@@ -339,8 +369,16 @@ pub struct Brokers {
     pub(crate) anti_affinity: Fact<AntiAffinity>,
     /// Whether a config change restarts the brokers.
     pub(crate) on_config_change: OnConfigChange,
-    /// The settings of the coordinator sidecar.
-    pub(crate) coordinator: Coordinator,
+    /// The resources of the coordinator sidecar.
+    pub(crate) coordinator_resources: Resources,
+    /// `broker.rollout.forward`, if it is true.
+    pub(crate) forward: Option<Fact<()>>,
+    /// The expected load.
+    pub(crate) traffic: Fact<Traffic>,
+    /// The existing PVC of each broker group that has one.
+    pub(crate) existing_claims: BTreeMap<u32, Fact<String>>,
+    /// The entry of `broker.rebuild` for each broker group that has one.
+    pub(crate) rebuilds: BTreeMap<u32, Rebuild>,
 }
 
 /// A key of broker.conf with its value.
@@ -378,15 +416,12 @@ pub struct Proxies {
     pub(crate) entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub(crate) remoting_host: String,
-}
-
-/// The logging settings of RocketMQ's servers.
-#[derive(Clone, Debug)]
-pub(crate) struct Logs {
-    /// True when log lines also go to standard output.
-    pub(crate) stdout: bool,
-    /// The size of the log volume in bytes.
-    pub(crate) size_limit: Fact<u64>,
+    /// The user's config entries.
+    pub(crate) config: Vec<ConfigEntry>,
+    /// The Ingress, if the values set a host for it.
+    pub(crate) ingress: Option<Fact<ProxyIngress>>,
+    /// The Gateway, if the values set a host for it.
+    pub(crate) gateway: Option<Fact<Gateway>>,
 }
 
 /// The source of metrics.

@@ -2,7 +2,7 @@
 
 use super::{Cluster, Console, Fact};
 use crate::rocketmq::ports;
-use crate::values::{Gateway, StringMap};
+use crate::values::{Gateway, ProxyIngress, StringMap};
 
 /// One host name, and what routes it to a Service.
 pub(crate) struct Publication<'a> {
@@ -49,7 +49,7 @@ impl Console {
         });
         ingress
             .into_iter()
-            .chain(self.process.workload.resolved.gateway.as_ref().map(Publication::at_gateway))
+            .chain(self.gateway.as_ref().map(Publication::at_gateway))
             .collect()
     }
 }
@@ -57,7 +57,7 @@ impl Console {
 impl Cluster {
     /// Returns the proxies' Ingress and then their Gateway, as far as the values have them.
     pub(crate) fn proxy_publications(&self) -> Vec<Publication<'_>> {
-        let ingress = self.resolved().proxy_ingress.as_ref().map(|ingress| Publication {
+        let ingress = self.proxy_ingress().map(|ingress| Publication {
             host: ingress.with(ingress.host.as_str()),
             port: ports::HTTPS,
             annotations: &ingress.annotations,
@@ -66,7 +66,11 @@ impl Cluster {
         ingress.into_iter().chain(self.proxy_gateway().map(Publication::at_gateway)).collect()
     }
 
+    pub(crate) fn proxy_ingress(&self) -> Option<&Fact<ProxyIngress>> {
+        self.proxies.as_ref()?.ingress.as_ref()
+    }
+
     pub(crate) fn proxy_gateway(&self) -> Option<&Fact<Gateway>> {
-        self.proxies.as_ref()?.process.workload.resolved.gateway.as_ref()
+        self.proxies.as_ref()?.gateway.as_ref()
     }
 }

@@ -170,7 +170,7 @@ impl Cluster {
 
     /// Returns the size of one message body in bytes: `traffic.size`, which defaults to 1 KiB.
     pub(crate) fn message_bytes(&self) -> u64 {
-        self.brokers.persistence.traffic.as_ref().map_or(1024, |traffic| traffic.size.units())
+        self.brokers.traffic.size.units()
     }
 
     /// Returns the bytes per second that each broker stores if the cluster receives `per_second` messages per second.
@@ -182,7 +182,7 @@ impl Cluster {
 
     /// Returns `traffic.perSecond`, if the values set it.
     pub(crate) fn messages_per_second(&self) -> Option<u32> {
-        self.brokers.persistence.traffic.as_ref()?.per_second
+        self.brokers.traffic.per_second
     }
 
     /// Returns the highest rate of messages at which the volumes hold the whole retention period, rounded down to two

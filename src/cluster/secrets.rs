@@ -1,19 +1,16 @@
 //! The Secrets that a Job generates, because the values do not name them.
 
-use super::Cluster;
-use crate::values::SecretsJob;
-
 /// The label `app.kubernetes.io/component` of the Job and its RBAC objects, and the agent's command.
 pub(crate) const SECRETS_COMPONENT: &str = "secrets";
 
 /// The user name in a generated administrator's Secret.
 pub(crate) const ADMINISTRATOR: &str = "admin";
 
-impl Cluster {
-    /// Returns the Job; `None` without ACL, or if the values name every Secret.
-    pub(crate) fn secrets_job(&self) -> Option<&SecretsJob> {
-        self.resolved().secrets_job.as_ref()
-    }
+#[derive(Clone, Debug)]
+pub(crate) struct GeneratedSecret {
+    pub(crate) name: String,
+    pub(crate) user: String,
+    pub(crate) is_administrators: bool,
 }
 
 /// Returns the command that prints the password in a Secret.

@@ -192,7 +192,7 @@ fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, Str
     if cluster.acl_sync().is_some() {
         record_image_use(&mut uses, &cluster.image.reference, &cluster.image.origin, SYNC_COMPONENT);
     }
-    if cluster.secrets_job().is_some() {
+    if !cluster.generated_secrets.is_empty() {
         record_image_use(&mut uses, &cluster.image.reference, &cluster.image.origin, SECRETS_COMPONENT);
     }
     for process in cluster.processes() {

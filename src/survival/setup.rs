@@ -72,7 +72,7 @@ impl From<&Cluster> for Setup {
         if !cluster.has_agent() {
             setup.add_risk_without_agent();
         }
-        let coordinator = cluster.brokers.coordinator;
+        let coordinator = &cluster.values.broker.coordinator;
         // The four flags are the features of the coordinator sidecar, and all must be enabled.
         setup.has_coordinator = cluster.has_coordinator()
             && coordinator.election

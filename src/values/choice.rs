@@ -64,6 +64,33 @@ string_enum! {
         /// The change takes effect when the user restarts the brokers.
         Manual = "manual",
     }
+    /// How far brokers follow `acl.users`. Each mode includes the one before it.
+    SyncMode {
+        /// Brokers create missing users at startup.
+        Create = "create",
+        /// The rules and passwords of the listed users are kept equal to the values.
+        Update = "update",
+        /// Users that were listed earlier are deleted.
+        Managed = "managed",
+        /// Ordinary users that are not listed are deleted.
+        Prune = "prune",
+    }
+    /// The format of the servers' log lines.
+    LogFormat {
+        /// Plain text.
+        Text = "text",
+        /// One JSON object per line.
+        Json = "json",
+    }
+    /// The IP families of a Service.
+    IpFamilyPolicy {
+        /// The cluster's first family.
+        SingleStack = "SingleStack",
+        /// Both families, if the cluster has both.
+        PreferDualStack = "PreferDualStack",
+        /// Both families.
+        RequireDualStack = "RequireDualStack",
+    }
     /// The message type of a topic. gRPC clients can send only messages of that type to it.
     MessageType {
         /// Unordered messages.

@@ -1,5 +1,7 @@
 //! Loads values files and `--set` expressions into validated values.
 
+use std::sync::Arc;
+
 use super::document::{self, Located, ParsedValues, StringMap};
 use super::{ROOT, Values, fields};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
@@ -91,7 +93,7 @@ impl Input {
 #[derive(Clone, Debug)]
 pub struct Loaded {
     /// The typed values, with defaults applied.
-    pub values: Values,
+    pub values: Arc<Values>,
     /// The merged inputs, without defaults.
     pub tree: Node,
     /// `metadata.name` of a `RocketMQCluster` document.
@@ -134,7 +136,7 @@ impl Loaded {
                 section.remove(last);
             }
         }
-        Some(Self { values: decode(&with_defaults(&tree)).ok()?, tree, ..self.clone() })
+        Some(Self { values: Arc::new(decode(&with_defaults(&tree)).ok()?), tree, ..self.clone() })
     }
 }
 
@@ -175,7 +177,7 @@ pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
     let validated = Report::ok(tree).prepend(diagnostics).fail_on_errors();
     validated.try_map(|tree| {
         let typed_values = decode(&with_defaults(&tree))?;
-        Ok(Loaded { values: typed_values, tree, name, namespace, labels, annotations })
+        Ok(Loaded { values: Arc::new(typed_values), tree, name, namespace, labels, annotations })
     })
 }
 

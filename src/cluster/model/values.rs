@@ -22,7 +22,7 @@ impl From<&Cluster> for Model {
             groups: cluster.groups.iter().map(model_group).collect(),
             containers: cluster.processes().map(model_container).collect(),
             consoles: cluster.console.iter().map(model_console).collect(),
-            log_volumes: vec![cluster.logs.size_limit.clone()],
+            log_volumes: vec![cluster.log_size_limit.clone()],
         }
     }
 }
@@ -192,7 +192,7 @@ fn model_container(process: &Process) -> Container {
 /// Builds the model of RocketMQ Dashboard. `is_outside` says whether it is exposed outside the Kubernetes cluster, and
 /// has the source location of its host name or the Service type.
 fn model_console(console: &crate::cluster::Console) -> Console {
-    let requires_login = console.login != Login::Nobody;
+    let requires_login = console.login != Login::None;
     let allows_anonymous_access = console.open;
     Console {
         is_outside: match console.publications().first() {

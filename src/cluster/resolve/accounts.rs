@@ -2,16 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{ResolveInput, drop_limited_default_requests, resolve_resources};
-use crate::cluster::secrets::ADMINISTRATOR;
-use crate::cluster::{Cluster, Fact, Role, naming};
+use super::{ResolveInput, resolve_section};
+use crate::cluster::secrets::{ADMINISTRATOR, GeneratedSecret};
+use crate::cluster::{Cluster, Fact, Process, Role, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::rocketmq::Version;
-use crate::values::schema::{decode, defaults};
-use crate::values::{
-    ACL_SYNC_WORKLOAD, AccessRule, Acl, AclPod, AclSync, GeneratedSecret, SecretsJob, SyncMode, User, Workload,
-};
-use crate::yaml::{Node, Value};
+use crate::values::{AccessRule, Acl, SyncMode, User};
 
 /// The broker.conf keys of an ACL that is set up by hand.
 const MANUAL_ACL_KEYS: [&str; 3] = ["aclEnable", "authenticationEnabled", "authorizationEnabled"];
@@ -65,10 +61,10 @@ fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<D
     Some(error(field, msg!("`{}` conflicts with the default ACL", field)).help(help))
 }
 
-/// Returns the Job for the Secrets that the values do not name.
-pub(super) fn secrets_job(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<SecretsJob> {
-    let (written, acl) = (&input.values.acl, cluster.acl.as_ref()?);
+/// Returns the Secrets that the values do not name.
+pub(super) fn generated_secrets(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<GeneratedSecret> {
     let mut secrets = Vec::new();
+    let (written, Some(acl)) = (&input.values.acl, &cluster.acl) else { return secrets };
     for (_, user) in written.users.iter().zip(&acl.users).filter(|(written, _)| written.secret.is_empty()) {
         secrets.push(GeneratedSecret { name: user.secret.clone(), user: user.name.clone(), is_administrators: false });
     }
@@ -76,38 +72,15 @@ pub(super) fn secrets_job(input: &ResolveInput<'_>, cluster: &Cluster) -> Option
         let (name, user) = (acl.admin_secret.clone(), ADMINISTRATOR.to_owned());
         secrets.push(GeneratedSecret { name, user, is_administrators: true });
     }
-    if secrets.is_empty() { None } else { Some(SecretsJob { secrets, pod: acl_pod(input)? }) }
+    secrets
 }
 
-/// Returns the settings of the ACL sync; `None` without ACL, or with `acl.sync: create`.
-pub(super) fn acl_sync(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<AclSync> {
-    let acl = cluster.acl.as_ref()?;
-    let mode =
-        input.yaml_node_at("acl.sync").and_then(Node::as_str).map_or(Some(SyncMode::Managed), SyncMode::parse)?;
-    if mode == SyncMode::Create {
-        return None;
-    }
-    let mut monitors = BTreeSet::new();
-    for (index, user) in acl.users.iter().enumerate() {
-        if is_monitor(input, index) {
-            monitors.insert(user.name.clone());
-        }
-    }
-    Some(AclSync { mode, monitors, pod: acl_pod(input)? })
-}
-
-fn acl_pod(input: &ResolveInput<'_>) -> Option<AclPod> {
-    let written = defaults::section_with_defaults(ACL_SYNC_WORKLOAD, input.yaml_node_at("aclSync"));
-    let mut workload = super::platform::with_inherited(input, "aclSync", &decode::<Workload>(&written).ok()?);
-    super::platform::restore_locations(input, "aclSync", &mut workload);
-    let mut resources = resolve_resources(input, "aclSync.resources", &workload.resources);
-    drop_limited_default_requests(input, &mut resources);
-    Some(AclPod { workload, resources: resources.into() })
-}
-
-fn is_monitor(input: &ResolveInput<'_>, index: usize) -> bool {
-    let user = input.yaml_node_at("acl.users").and_then(Node::as_sequence).and_then(|users| users.get(index));
-    user.and_then(|user| user.get("monitor")).is_some_and(|monitor| monitor.value == Value::Bool(true))
+/// Resolves the `aclSync` section. Its Pods need the same image, credentials and jar as the topics Job.
+pub(super) fn process(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Process> {
+    (cluster.acl_sync().is_some() || !cluster.generated_secrets.is_empty()).then(|| {
+        let (image, workload) = (cluster.image.mirrored_and_original(), input.values.acl_sync.clone().into());
+        resolve_section(input, (Role::Topics, "aclSync"), image, &workload, None)
+    })
 }
 
 /// If ACL is enabled, reports Secrets that cannot be generated, duplicate users and invalid rules.
@@ -134,7 +107,7 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, cluster: &Cluster, diagn
         check_acl_rules(input, index, user, diagnostics);
         if cluster.acl_sync().is_none() {
             check_user_without_sync(input, index, user, diagnostics);
-        } else if is_monitor(input, index) && !cluster.loads_acl_provider(Role::Broker) {
+        } else if user.monitor && !cluster.loads_acl_provider(Role::Broker) {
             let field = input.field_fact(&format!("acl.users[{index}].monitor"), ());
             let warning = field.warning(code::IGNORED_KEY, "a monitor gets no statistics without `rmq`'s ACL provider");
             diagnostics.push(warning.help("fix the cause of warning RMQ712"));
@@ -162,9 +135,9 @@ fn check_secrets_are_named(input: &ResolveInput<'_>, cluster: &Cluster, diagnost
 }
 
 fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(sync) = cluster.acl_sync() else { return };
+    let Some(mode) = cluster.acl_sync() else { return };
     if !cluster.has_agent() {
-        let error = input.invalid_value("acl.sync", msg!("`acl.sync: {}` needs the agent", sync.mode.as_str()));
+        let error = input.invalid_value("acl.sync", msg!("`acl.sync: {}` needs the agent", mode.as_str()));
         let error = error.note("`mqadmin` accepts passwords only as arguments, which other processes can read");
         diagnostics.push(
             error.help(
@@ -172,7 +145,7 @@ fn check_sync(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Dia
             ),
         );
     }
-    if sync.mode == SyncMode::Prune && !input.loaded.is_set("acl.users") {
+    if mode == SyncMode::Prune && !input.loaded.is_set("acl.users") {
         let error = input.invalid_value("acl.sync", "`acl.sync: prune` without `acl.users` would delete every user");
         diagnostics.push(error.help("list your users in `acl.users`; to delete all of them, set `acl.users: []`"));
     }
@@ -184,7 +157,7 @@ fn check_user_without_sync(input: &ResolveInput<'_>, index: usize, user: &User, 
         let error = input.invalid_value(&format!("acl.users[{index}].{field}"), message);
         diagnostics.push(error.help("remove `acl.sync`; see docs/accounts.md"));
     };
-    if is_monitor(input, index) {
+    if user.monitor {
         report("monitor".to_owned(), msg!("`acl.sync: create` cannot create a monitor"));
     }
     for (rule_index, rule) in user.rules.iter().enumerate() {

@@ -1,12 +1,14 @@
 //! Resolves broker groups: the name, ports, peers and advertised address of every broker.
 
-use super::{ResolveInput, resolve_process};
+use std::collections::BTreeMap;
+
+use super::{ResolveInput, resolve_process, resolve_resources, storage};
 use crate::cluster::{
     Advertised, BrokerGroup, Brokers, ConfigEntry, External, ExternalAddress, Fact, Image, Member, Release,
     Replication, Role, naming,
 };
 use crate::rocketmq::{Version, ports};
-use crate::values::{Exposure, GroupOverride, Mode, Persistence, PersistenceType};
+use crate::values::{Exposure, GroupOverride, Mode, PersistenceType};
 
 /// The UID and GID of `rocketmq` in the official images.
 pub(super) const ROCKETMQ_UID: i64 = 3000;
@@ -19,9 +21,6 @@ const FIRST_NODE_PORT: u16 = 30011;
 pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
     let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
-    // The expected traffic determines how long a volume keeps messages, so it is stored with the persistence settings.
-    let traffic = Some(input.multiline_fact("traffic", input.values.traffic.clone()));
-    let persistence = Persistence { traffic, ..broker.persistence.clone() };
     Brokers {
         process: resolve_process(input, Role::Broker, image.mirrored_and_original(), &broker.workload, Some(jvm)),
         replicas: input.field_fact("broker.replicas", broker.replicas),
@@ -32,14 +31,18 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
         group_port_stride: input.field_fact("broker.groupPortStride", broker.group_port_stride),
         config: config_entries(input, "broker.config", &broker.config),
         config_unchecked: config_entries(input, "broker.configUnchecked", &broker.config_unchecked),
-        persistence: input.field_fact("broker.persistence.type", persistence),
+        persistence: input.field_fact("broker.persistence.type", broker.persistence.clone()),
         config_secret: broker.config_secret.clone(),
         claim_size: (broker.persistence.r#type == PersistenceType::Claim)
             .then(|| input.field_fact("broker.persistence.size", broker.persistence.size.units())),
         deletes_unconsumed: broker.delete_unconsumed,
         anti_affinity: input.field_fact("broker.antiAffinity", broker.anti_affinity),
         on_config_change: broker.rollout.on_config_change,
-        coordinator: broker.coordinator,
+        coordinator_resources: resolve_resources(input, "broker.coordinator.resources", &broker.coordinator.resources),
+        forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
+        traffic: input.multiline_fact("traffic", input.values.traffic.clone()),
+        existing_claims: storage::existing_claims(input),
+        rebuilds: BTreeMap::new(),
     }
 }
 

@@ -1,11 +1,10 @@
-//! Resolves and validates `networkPolicy.clients` and `namesrv.guests`.
+//! Resolves and validates `networkPolicy.clients`.
 
 use super::ResolveInput;
 use crate::cluster::Fact;
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::k8s::cidr::Cidr;
 use crate::values::AllowedClient;
-use crate::yaml::Node;
 
 const FIELD: &str = "networkPolicy.clients";
 
@@ -23,12 +22,6 @@ pub(super) fn allowed_clients(input: &ResolveInput<'_>) -> Option<Fact<Vec<Allow
     let policy = &input.values.network_policy;
     (policy.enabled != Some(false) && !policy.clients.is_empty())
         .then(|| input.multiline_fact(FIELD, policy.clients.clone()))
-}
-
-/// Returns `namesrv.guests`.
-pub(super) fn guests(input: &ResolveInput<'_>) -> Vec<String> {
-    let guests = input.yaml_node_at("namesrv.guests").and_then(Node::as_sequence).unwrap_or_default();
-    guests.iter().filter_map(|guest| guest.as_str().map(str::to_owned)).collect()
 }
 
 /// Reports entries that Kubernetes would reject, or that would not select what they appear to.

@@ -1,9 +1,10 @@
 //! Resolves the name servers, proxies, console, metrics, toolbox and smoke test.
 
+use super::brokers::config_entries;
 use super::images::mirrored_reference;
 use super::{ResolveInput, platform, pod_addresses, resolve_process};
 use crate::cluster::{
-    Console, Exporter, External, ExternalAddress, Fact, Image, Login, Logs, Metrics, Monitoring, NameServers, Process,
+    Console, Exporter, External, ExternalAddress, Fact, Image, Login, Metrics, Monitoring, NameServers, Process,
     Proxies, Release, Role, SmokeTest, naming,
 };
 use crate::rocketmq::Version;
@@ -38,6 +39,7 @@ pub(super) fn name_servers(
         },
         address_list: addresses.join(";").into(),
         joined: namesrv.join.iter().enumerate().map(join_address).collect(),
+        config: config_entries(input, "namesrv.config", &namesrv.config),
     }
 }
 
@@ -63,7 +65,7 @@ pub(super) fn proxies(
     let has_node_ports = proxy.service == ServiceType::NodePort;
     proxy.enabled.then(|| Proxies {
         process: resolve_process(input, Role::Proxy, image.mirrored_and_original(), &proxy.workload, Some(jvm)),
-        replicas: match platform::autoscaling(input).min_replicas {
+        replicas: match proxy.autoscaling.min_replicas {
             Some(minimum) => input.field_fact("proxy.autoscaling.minReplicas", minimum),
             None => input.field_fact("proxy.replicas", proxy.replicas),
         },
@@ -77,6 +79,9 @@ pub(super) fn proxies(
         },
         remoting_host: external_address.as_ref().map_or_else(service_fqdn, |external| external.address.clone()),
         entrance: external_address,
+        config: config_entries(input, "proxy.config", &proxy.config),
+        ingress: (!proxy.ingress.host.is_empty()).then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
+        gateway: platform::gateway(input, Role::Proxy, &proxy.gateway),
     })
 }
 
@@ -86,11 +91,6 @@ fn node_port_address(input: &ResolveInput<'_>, address: &str) -> Option<External
     let address = [address, first_node_address].into_iter().find(|address| !address.is_empty())?;
     let node_name = "any node".to_owned();
     Some(ExternalAddress { at: node_name, address: address.to_owned(), is_node: true })
-}
-
-pub(super) fn logs(input: &ResolveInput<'_>) -> Logs {
-    let logs = &input.values.logs;
-    Logs { stdout: logs.stdout, size_limit: input.field_fact("logs.sizeLimit", logs.size_limit.units()) }
 }
 
 /// Resolves RocketMQ Dashboard, which the values call `console`; `None` if it is disabled.
@@ -116,9 +116,10 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
         node_port: (console.node_port != 0).then(|| input.field_fact("console.nodePort", console.node_port)),
         ingress: (!console.ingress.host.is_empty())
             .then(|| input.field_fact("console.ingress.host", console.ingress.clone())),
+        gateway: platform::gateway(input, Role::Console, &console.gateway),
         login: console_login(input.values),
         open: console.auth.open,
-        accepts_plaintext: input.yaml_node_at("console.auth.plaintext").is_some_and(|node| node.value == true.into()),
+        accepts_plaintext: console.auth.plaintext,
     })
 }
 
@@ -129,11 +130,10 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
 fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
     let allows_anonymous_access = auth.open;
-    // `Login::Nobody` means that no login is required.
     if values.acl.enabled {
-        return if allows_anonymous_access { Login::Nobody } else { Login::Accounts };
+        return if allows_anonymous_access { Login::None } else { Login::Accounts };
     }
-    if auth.existing_secret.is_empty() { Login::Nobody } else { Login::Users(auth.existing_secret.clone()) }
+    if auth.existing_secret.is_empty() { Login::None } else { Login::Users(auth.existing_secret.clone()) }
 }
 
 /// Selects the source of metrics: the brokers if this version has built-in metrics, else the exporter if its image is

@@ -66,12 +66,11 @@ fn check_shared_name_servers(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 
 fn check_name_server_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut of_controllers = BTreeMap::new();
-    if cluster.has_embedded_controllers() {
-        of_controllers
-            .extend(cluster.resolved().controller_config.iter().map(|setting| (setting.key.as_str(), &setting.value)));
+    if let Some(controllers) = cluster.controllers.as_ref().filter(|_| cluster.has_embedded_controllers()) {
+        of_controllers.extend(controllers.config.iter().map(|setting| (setting.key.as_str(), &setting.value)));
     }
     for entry in cluster.config_entries(ConfigFile::NameServer) {
-        if *entry.key == "kvConfigPath" && cluster.resolved().namesrv_persistence.is_some() {
+        if *entry.key == "kvConfigPath" && cluster.values.namesrv.persistence.enabled {
             let error = conflict(&entry.value, "namesrv.persistence", msg!("both say where the KV config is stored"));
             diagnostics.push(error.help("remove one of them"));
         }

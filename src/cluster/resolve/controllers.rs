@@ -1,5 +1,6 @@
 //! Resolves the controllers, which run in their own Pods or are embedded in the name servers.
 
+use super::brokers::config_entries;
 use super::{ResolveInput, pod_addresses, resolve_process};
 use crate::cluster::{Controllers, Image, Release, Role, naming};
 use crate::rocketmq::ports;
@@ -34,5 +35,6 @@ pub(super) fn controllers(input: &ResolveInput<'_>, image: &Image, release: &Rel
         peers: peers.join(";").into(),
         address_list: addresses.join(";").into(),
         size: values.size.clone(),
+        config: config_entries(input, "controller.config", &values.config),
     })
 }

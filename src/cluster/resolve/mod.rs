@@ -22,8 +22,7 @@ mod unused;
 mod version;
 
 use std::collections::BTreeMap;
-
-use serde::de::DeserializeOwned;
+use std::sync::Arc;
 
 use crate::cluster::{
     Advertised, Cluster, ClusterNode, External, Fact, Jvm, Memory, Process, Release, Resources, Role, naming,
@@ -32,9 +31,9 @@ use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::k8s::Quantity;
 use crate::k8s::patch;
-use crate::values::schema::{Fields, defaults};
+use crate::values::schema::{Fields, decode, defaults};
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
-use crate::yaml::{Node, string_map};
+use crate::yaml::Node;
 
 pub(crate) use accounts::{password_command, secret_command};
 pub use release::RequestedRelease;
@@ -103,7 +102,7 @@ impl<'a> ResolveInput<'a> {
 impl Cluster {
     /// Returns the number of zones that the servers are spread across, if the values set `zones`.
     pub(crate) fn zones(&self) -> Option<&Fact<u32>> {
-        self.brokers.process.workload.zones.as_ref()
+        self.brokers.process.zones.as_ref()
     }
 
     /// Returns true if brokers need the coordinator sidecar. They need it in controller mode. They also need it in
@@ -115,7 +114,7 @@ impl Cluster {
 
     /// Returns true if the coordinator sidecar is needed and enabled.
     pub(crate) fn has_coordinator(&self) -> bool {
-        self.has_agent() && self.needs_coordinator() && self.brokers.coordinator.enabled
+        self.has_agent() && self.needs_coordinator() && self.values.broker.coordinator.enabled
     }
 
     /// Returns true if broker.conf is also mounted as a single file. Probes read this file to get the config that the
@@ -150,16 +149,18 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     let external = resolve_external(&input);
     let mut annotations = loaded.annotations.clone();
     annotations.retain(|name, _| is_propagated_annotation(name));
-    annotations.extend(string_map(input.yaml_node_at("commonAnnotations")));
+    annotations.extend(input.values.common_annotations.clone());
     let mut labels = loaded.labels.clone();
-    labels.extend(string_map(input.yaml_node_at("commonLabels")));
+    labels.extend(input.values.common_labels.clone());
     let mut cluster = Cluster {
+        values: Arc::clone(&loaded.values),
         labels,
         annotations,
         cluster_name: input.values.cluster_name.clone(),
         mode: input.field_fact("mode", input.values.mode),
         accepts_data_loss: input.field_fact("acceptKnownDataLoss", input.values.accept_known_data_loss),
-        timezone: input.values.timezone.clone(),
+        agent: input.field_fact("agent.enabled", input.values.agent.clone()),
+        jars_in_image: input.values.agent.in_image.then(|| input.field_fact("agent.inImage", ())),
         cluster_domain: input.values.dns.cluster_domain.clone(),
         dns_strategy: input.field_fact("dns.strategy", input.values.dns.strategy),
         nodes: resolve_nodes(&input),
@@ -170,9 +171,14 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         proxies: components::proxies(&input, &image, &release, &external),
         acl: accounts::acl(&input, &release.name, *version, &mut diagnostics),
         tls: tls::tls(&input, &release, &mut diagnostics),
-        has_fixed_ids: input.values.pod_security.fixed_ids,
+        acl_process: None,
+        generated_secrets: Vec::new(),
+        allowed_clients: clients::allowed_clients(&input),
+        ip_family_policy: loaded.is_set("ipFamilyPolicy").then_some(input.values.ip_family_policy),
+        provisioned_claims: Vec::new(),
+        init_resources: resolve_resources(&input, "initResources", &input.values.init_resources),
         network_policies: clients::stated_policies(&input),
-        logs: components::logs(&input),
+        log_size_limit: input.field_fact("logs.sizeLimit", input.values.logs.size_limit.units()),
         console: components::console(&input, &version),
         metrics: components::metrics(&input, &version),
         monitoring: components::monitoring(&input),
@@ -186,7 +192,11 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         image,
         external,
     };
-    *cluster.brokers.process.workload.resolved = resolve_settings(&input, &cluster, &mut diagnostics);
+    // These settings depend on the resolved components.
+    cluster.brokers.rebuilds = rebuild::rebuilds(&input, &cluster, &mut diagnostics);
+    cluster.provisioned_claims = storage::provisioned(&input, &cluster);
+    cluster.generated_secrets = accounts::generated_secrets(&input, &cluster);
+    cluster.acl_process = accounts::process(&input, &cluster);
     conflicts::check(&input, &cluster, &mut diagnostics);
     platform::check(&input, &cluster, &mut diagnostics);
     platform::check_sync_waves(&input, &cluster, &mut diagnostics);
@@ -202,66 +212,15 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     Report::ok(cluster).prepend(diagnostics)
 }
 
-fn resolve_settings(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) -> values::Resolved {
-    let Values { agent, broker, namesrv, controller, proxy, init_resources, .. } = input.values;
-    let config = |field, settings| {
-        brokers::config_entries(input, field, settings)
-            .into_iter()
-            .map(|entry| values::LocatedSetting { key: entry.key, value: entry.value })
-            .collect()
-    };
-    let field = "broker.coordinator.resources";
-    let written = decode_section(values::COORDINATOR_RESOURCES, input.yaml_node_at(field));
-    let coordinator = resolve_resources(input, field, &written);
-    let text_at = |field| input.yaml_node_at(field).and_then(Node::as_str).map(str::to_owned);
-    let init = resolve_resources(input, "initResources", init_resources);
-    let has_ingress = proxy.enabled && !proxy.ingress.host.is_empty();
-    values::Resolved {
-        agent: Some(input.field_fact("agent.enabled", agent.clone())),
-        jars_in_image: agent.in_image.then(|| input.field_fact("agent.inImage", ())),
-        forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
-        rebuilds: rebuild::rebuilds(input, cluster, diagnostics),
-        namesrv_config: config("namesrv.config", &namesrv.config),
-        controller_config: config("controller.config", &controller.config),
-        proxy_config: config("proxy.config", &proxy.config),
-        existing_claims: storage::existing_claims(input),
-        controller_class: controller.storage_class.clone(),
-        provisioned: storage::provisioned(input, cluster),
-        namesrv_persistence: Some(namesrv.persistence.clone()).filter(|persistence| persistence.enabled),
-        proxy_ingress: has_ingress.then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
-        coordinator_resources: coordinator.into(),
-        init_resources: init.into(),
-        clients: clients::allowed_clients(input),
-        guests: clients::guests(input),
-        acl_sync: accounts::acl_sync(input, cluster),
-        secrets_job: accounts::secrets_job(input, cluster),
-        gateway: None,
-        jvm_option_locations: cluster.brokers.process.workload.resolved.jvm_option_locations.clone(),
-        autoscaling: platform::autoscaling(input),
-        service_annotations: platform::service_annotations(input),
-        ip_family_policy: text_at("ipFamilyPolicy"),
-        protects_claims: input.yaml_node_at("protectClaims").is_none_or(|node| node.value != false.into()),
-        mesh_requests: platform::mesh_requests(input, cluster),
-        log_level: text_at("logs.level").map(|level| level.to_ascii_uppercase()),
-        logs_json: text_at("logs.format").is_some_and(|format| format == "json"),
-        user_container_resources: user_container_resources(input, cluster),
-    }
-}
-
-/// Decodes a validated section that the typed values have no field for.
-fn decode_section<T: DeserializeOwned + Default>(fields: Fields, node: Option<&Node>) -> T {
-    values::schema::decode(&defaults::section_with_defaults(fields, node)).unwrap_or_default()
-}
-
-fn user_container_resources(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<values::LocatedResources> {
+/// Returns the resources of the user's init containers and sidecars.
+fn user_container_resources(input: &ResolveInput<'_>, section: &str, workload: &values::Workload) -> Vec<Resources> {
     const FIELDS: Fields = &[&[values::requests_field(&[]), values::limits_field(&[])]];
     let mut all = Vec::new();
-    for Process { role, workload, .. } in cluster.processes() {
-        for (list, containers) in [("initContainers", &workload.init_containers), ("sidecars", &workload.sidecars)] {
-            for (index, container) in containers.iter().enumerate() {
-                let field = format!("{}.{list}[{index}].resources", role.section());
-                all.push(resolve_resources(input, &field, &decode_section(FIELDS, container.get("resources"))).into());
-            }
+    for (list, containers) in [("initContainers", &workload.init_containers), ("sidecars", &workload.sidecars)] {
+        for (index, container) in containers.iter().enumerate() {
+            let written = decode(&defaults::section_with_defaults(FIELDS, container.get("resources")));
+            let field = format!("{section}.{list}[{index}].resources");
+            all.push(resolve_resources(input, &field, &written.unwrap_or_default()));
         }
     }
     all
@@ -338,31 +297,47 @@ fn pod_addresses(
 fn resolve_process(
     input: &ResolveInput<'_>,
     role: Role,
+    image: (String, String),
+    workload: &values::Workload,
+    jvm: Option<Jvm>,
+) -> Process {
+    resolve_section(input, (role, role.section()), image, workload, jvm)
+}
+
+/// Like [`resolve_process`], for a `section` of the values that is not the role's own.
+fn resolve_section(
+    input: &ResolveInput<'_>,
+    (role, section): (Role, &str),
     (image, origin): (String, String),
     workload: &values::Workload,
     jvm: Option<Jvm>,
 ) -> Process {
-    let mut resources = resolve_resources(input, &format!("{}.resources", role.section()), &workload.resources);
-    if matches!(role, Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics) {
+    let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
+    let mut resources = resolve_resources(input, &format!("{section}.resources"), &workload.resources);
+    if !is_server {
         drop_limited_default_requests(input, &mut resources);
     }
     if let Some(jvm) = &jvm {
         raise_default_memory_request(input, jvm, &mut resources);
     }
-    let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
-    let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
-    let mut workload = values::Workload { zones, ..platform::with_inherited(input, role.section(), workload) };
-    workload.resolved.gateway = platform::gateway(input, role);
-    platform::restore_locations(input, role.section(), &mut workload);
+    let mut workload = platform::with_inherited(input, section, workload);
+    platform::restore_locations(input, section, &mut workload);
     // Findings about a constraint point to its key.
     for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
-        constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));
+        constraint.location = input.loaded.location(&format!("{section}.topologySpread[{index}].topologyKey"));
     }
-    for index in 0..jvm.as_ref().map_or(0, |jvm| jvm.options.len()) {
-        let location = input.loaded.location(&format!("{}.jvm.options[{index}]", role.section()));
-        workload.resolved.jvm_option_locations.push(location);
+    let option_location = |index| input.loaded.location(&format!("{section}.jvm.options[{index}]"));
+    Process {
+        role,
+        image,
+        origin,
+        zones: input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones)),
+        jvm_option_locations: (0..jvm.as_ref().map_or(0, |jvm| jvm.options.len())).map(option_location).collect(),
+        user_container_resources: user_container_resources(input, section, &workload),
+        mesh_request: platform::mesh_request(input, section, &workload),
+        memory: Memory { resources, jvm },
+        workload,
     }
-    Process { role, image, origin, memory: Memory { resources, jvm }, workload }
 }
 
 /// Raises the default memory request to what the JVM needs. A request that the values set or remove stays as it is.
@@ -381,12 +356,6 @@ fn raise_default_memory_request(input: &ResolveInput<'_>, jvm: &Jvm, resources: 
 /// defaults the request to the limit.
 fn drop_limited_default_requests(input: &ResolveInput<'_>, Resources { requests, limits }: &mut Resources) {
     requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
-}
-
-impl From<Resources> for values::LocatedResources {
-    fn from(Resources { requests, limits }: Resources) -> Self {
-        Self { requests, limits }
-    }
 }
 
 /// Adds the source location to each resource request and limit. `field` is their path, such as `broker.resources`.

@@ -1,42 +1,39 @@
 //! Resolves the settings that all components inherit, Gateways, autoscaling and annotations by Service.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{Cluster, Fact, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::mesh;
-use crate::values::schema::merge::merge;
-use crate::values::{
-    AUTOSCALING_FIELDS, Autoscaling, COMMON, GATEWAY_FIELDS, Gateway, INHERITED_KEYS, Inherited, Probes, StringMap,
-    Workload,
-};
-use crate::yaml::{Entry, Mapping, Node, Value, string_map};
+use crate::values::{Gateway, Probes, StringMap, Workload};
+use crate::yaml::{Node, Value};
 
 const SERVICES_FIELD: &str = "external.loadBalancer.services";
 
 /// Returns a component's settings on top of the top-level ones. They merge like two values files.
 pub(super) fn with_inherited(input: &ResolveInput<'_>, section: &str, own: &Workload) -> Workload {
-    let (mut merged, mut overlay) = (Mapping::new(), Mapping::new());
-    for (top_level_key, key) in INHERITED_KEYS {
-        let entry = |value: &Node| Entry { key: key.to_owned(), key_location: None, value: value.clone() };
-        if let Some(value) = input.yaml_node_at(top_level_key) {
-            merged.insert(entry(value));
-        }
-        if let Some(value) =
-            input.yaml_node_if_declared(&format!("{section}.{key}")).filter(|node| node.value != Value::Null)
-        {
-            overlay.insert(entry(value));
-        }
+    let shared = input.values;
+    let merge = |key: &str, shared: &StringMap, own: &StringMap| {
+        // A `null` in the component's map removes the inherited entry.
+        let written = input.yaml_node_if_declared(&format!("{section}.{key}"));
+        let mut merged = shared.clone();
+        merged.retain(|name, _| written.is_none_or(|map| map.get(name).is_none()));
+        merged.extend(own.clone());
+        merged
+    };
+    let mut workload = own.clone();
+    workload.labels = merge("labels", &shared.common_labels, &own.labels);
+    workload.pod_annotations = merge("podAnnotations", &shared.pod_annotations, &own.pod_annotations);
+    workload.node_selector = merge("nodeSelector", &shared.node_selector, &own.node_selector);
+    if !input.loaded.is_set(&format!("{section}.tolerations")) {
+        workload.tolerations.clone_from(&shared.tolerations);
     }
-    if merged.is_empty() {
-        return own.clone();
+    if !input.loaded.is_set(&format!("{section}.priorityClassName")) {
+        workload.priority_class_name.clone_from(&shared.priority_class_name);
     }
-    merge(&mut merged, overlay);
-    let Inherited { labels, pod_annotations, node_selector, tolerations, priority_class_name } =
-        super::decode_section(&[COMMON], Some(&Node::generated(merged)));
-    Workload { labels, pod_annotations, node_selector, tolerations, priority_class_name, ..own.clone() }
+    workload
 }
 
 /// Gives the Kubernetes fragments of a component their source locations, which decoding the values drops.
@@ -89,55 +86,30 @@ pub(super) fn check_sync_waves(input: &ResolveInput<'_>, cluster: &Cluster, diag
     }
 }
 
-pub(super) fn gateway(input: &ResolveInput<'_>, role: Role) -> Option<Fact<Gateway>> {
-    let field = format!("{}.gateway", role.section());
-    let gateway: Gateway = super::decode_section(&[GATEWAY_FIELDS], Some(input.yaml_node_if_declared(&field)?));
-    (!gateway.host.is_empty()).then(|| input.field_fact(&format!("{field}.host"), gateway))
+/// Returns a component's Gateway, if it has a host.
+pub(super) fn gateway(input: &ResolveInput<'_>, role: Role, gateway: &Gateway) -> Option<Fact<Gateway>> {
+    (!gateway.host.is_empty()).then(|| input.field_fact(&format!("{}.gateway.host", role.section()), gateway.clone()))
 }
 
-/// Returns `proxy.autoscaling`, which is disabled without `maxReplicas`.
-pub(super) fn autoscaling(input: &ResolveInput<'_>) -> Autoscaling {
-    super::decode_section(&[AUTOSCALING_FIELDS], input.yaml_node_at("proxy.autoscaling"))
-}
-
-pub(super) fn service_annotations(input: &ResolveInput<'_>) -> BTreeMap<String, StringMap> {
-    let mut by_service = BTreeMap::new();
-    for entry in input.yaml_node_at(SERVICES_FIELD).and_then(Node::as_mapping).into_iter().flatten() {
-        if entry.value.value != Value::Null {
-            by_service.insert(entry.key.clone(), string_map(entry.value.get("annotations")));
-        }
-    }
-    by_service
-}
-
-/// Returns each field that adds brokers, controllers or name servers to a service mesh, with the key that does so.
-pub(super) fn mesh_requests(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<Fact<&'static str>> {
-    let mut requests: Vec<Fact<&'static str>> = Vec::new();
-    for process in cluster.processes() {
-        let Workload { labels, pod_annotations, .. } = &process.workload;
-        let is_monitored = matches!(process.role, Role::Broker | Role::Controller | Role::NameServer);
-        let Some(key) = mesh::injection_request(labels, pod_annotations).filter(|_| is_monitored) else { continue };
-
-        let (own, shared) =
-            if labels.contains_key(key) { ("labels", "commonLabels") } else { ("podAnnotations", "podAnnotations") };
-        let own_field = format!("{}.{own}", process.role.section());
-        let is_own = input.yaml_node_if_declared(&own_field).is_some_and(|map| map.get(key).is_some());
-        let field = if is_own { &own_field } else { shared };
-        if requests.iter().all(|request| request.field != field) {
-            requests.push(input.multiline_fact(field, key));
-        }
-    }
-    requests
+/// Returns the key that adds a component's Pods to a service mesh, at the field that has it.
+pub(super) fn mesh_request(input: &ResolveInput<'_>, section: &str, workload: &Workload) -> Option<Fact<&'static str>> {
+    let Workload { labels, pod_annotations, .. } = workload;
+    let key = mesh::injection_request(labels, pod_annotations)?;
+    let (own, shared) =
+        if labels.contains_key(key) { ("labels", "commonLabels") } else { ("podAnnotations", "podAnnotations") };
+    let own_field = format!("{section}.{own}");
+    let is_own = input.yaml_node_if_declared(&own_field).is_some_and(|map| map.get(key).is_some());
+    Some(input.multiline_fact(if is_own { &own_field } else { shared }, key))
 }
 
 pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if cluster.proxies.is_some() {
-        check_gateway(input, Role::Proxy, diagnostics);
+        check_gateway(input, Role::Proxy, &input.values.proxy.gateway, diagnostics);
         check_autoscaling(input, cluster, diagnostics);
     }
     if let Some(console) = &cluster.console {
-        check_gateway(input, Role::Console, diagnostics);
-        if console.has_sessions() && gateway(input, Role::Console).is_some_and(|gateway| gateway.create_route) {
+        check_gateway(input, Role::Console, &input.values.console.gateway, diagnostics);
+        if console.has_sessions() && console.gateway.as_ref().is_some_and(|gateway| gateway.create_route) {
             let message = "logins fail unless the Gateway sends each browser to one RocketMQ Dashboard replica";
             let help = "set `console.replicas: 1`, or configure sticky sessions in your Gateway";
             diagnostics.push(console.replicas.warning(code::CONTRADICTION, message).help(help));
@@ -146,10 +118,8 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
     check_services(input, cluster, diagnostics);
 }
 
-fn check_gateway(input: &ResolveInput<'_>, role: Role, diagnostics: &mut Diagnostics) {
+fn check_gateway(input: &ResolveInput<'_>, role: Role, gateway: &Gateway, diagnostics: &mut Diagnostics) {
     let field = format!("{}.gateway", role.section());
-    let Some(node) = input.yaml_node_if_declared(&field) else { return };
-    let gateway: Gateway = super::decode_section(&[GATEWAY_FIELDS], Some(node));
     let missing = match (gateway.host.is_empty(), gateway.name.is_empty()) {
         (true, true) if gateway.create_route => return,
         (true, _) => "host",
@@ -165,8 +135,8 @@ fn check_gateway(input: &ResolveInput<'_>, role: Role, diagnostics: &mut Diagnos
 fn check_autoscaling(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(proxies) = &cluster.proxies else { return };
     let section = input.multiline_fact("proxy.autoscaling", ());
-    let Some(maximum) = autoscaling(input).max_replicas else {
-        if autoscaling(input).min_replicas.is_some() {
+    let Some(maximum) = input.values.proxy.autoscaling.max_replicas else {
+        if input.values.proxy.autoscaling.min_replicas.is_some() {
             let message = msg!("`{}` is missing the required field `{}`", section.field, "maxReplicas");
             let help = msg!("set `{}: {}` or more", "proxy.autoscaling.maxReplicas", *proxies.replicas);
             diagnostics.push(section.error(code::INVALID_VALUE, message).help(help));
@@ -190,7 +160,7 @@ fn check_services(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut
     let mut names = BTreeSet::new();
     names.extend(Role::ALL.iter().flat_map(|role| cluster.load_balancers(*role)));
     let Some(first) = names.first() else { return };
-    if let Some(unknown) = cluster.resolved().service_annotations.keys().find(|name| !names.contains(*name)) {
+    if let Some(unknown) = cluster.external.load_balancer.services.keys().find(|name| !names.contains(*name)) {
         let help = match nearest(unknown, names.iter().map(String::as_str)) {
             Some(name) => Message::suggestion(name),
             None => msg!("use the name of a Service of type `LoadBalancer`, such as `{}`", first),

@@ -7,17 +7,8 @@ use super::conflicts::conflict;
 use crate::cluster::{BrokerGroup, Cluster};
 use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::values::{Mode, PersistenceType, Rebuild};
-use crate::yaml::Node;
 
 const FIELD: &str = "broker.rebuild";
-
-fn entries(input: &ResolveInput<'_>) -> Vec<Rebuild> {
-    let mut entries = Vec::new();
-    for node in input.yaml_node_at(FIELD).and_then(Node::as_sequence).unwrap_or_default() {
-        entries.push(super::decode_section(&[Rebuild::ROW], Some(node)));
-    }
-    entries
-}
 
 fn groups_by_pod(cluster: &Cluster) -> BTreeMap<&str, &BrokerGroup> {
     let mut groups = BTreeMap::new();
@@ -33,7 +24,7 @@ pub(super) fn rebuilds(
     cluster: &Cluster,
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, Rebuild> {
-    let entries = entries(input);
+    let entries = &input.values.broker.rebuild;
     let mut rebuilds = BTreeMap::new();
     if entries.is_empty() {
         return rebuilds;
@@ -44,7 +35,7 @@ pub(super) fn rebuilds(
     }
 
     let groups = groups_by_pod(cluster);
-    for (index, entry) in entries.into_iter().enumerate() {
+    for (index, entry) in entries.iter().enumerate() {
         let field = format!("{FIELD}[{index}].from");
         let Some(group) = groups.get(entry.from.as_str()) else {
             let error = input.invalid_value(&field, msg!("this cluster has no broker Pod `{}`", entry.from));
@@ -52,7 +43,7 @@ pub(super) fn rebuilds(
             diagnostics.push(error.help(msg!("name the Pod that has the surviving store, such as `{}`", example)));
             continue;
         };
-        if rebuilds.insert(group.index, entry).is_some() {
+        if rebuilds.insert(group.index, entry.clone()).is_some() {
             let message = msg!("`{}` has two entries for broker group `{}`", FIELD, group.stateful_set);
             let help = "a group is rebuilt from one store: replace its earlier entry";
             diagnostics.push(input.invalid_value(&field, message).help(help));

@@ -122,7 +122,7 @@ const ACL_RESERVED_NAMES: &[&str] = &["credentials", "secrets"];
 /// `section` is the component's section in the values. No container name is reserved, so `container` is empty.
 fn security_reserved_names(cluster: &Cluster, section: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
-    let has_platform_assigned_uid = !cluster.has_fixed_ids;
+    let has_platform_assigned_uid = !cluster.values.pod_security.fixed_ids;
     let env: &[&str] = match section {
         "toolbox" | "smokeTest" if has_tls || has_platform_assigned_uid => &["JAVA_TOOL_OPTIONS"],
         "console" if has_tls => &["ROCKETMQ_CONFIG_USETLS"],
@@ -143,7 +143,7 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
             if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
         let join_container: &[&str] =
             if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
-        let is_rebuilt = names.section == "broker" && !cluster.resolved().rebuilds.is_empty();
+        let is_rebuilt = names.section == "broker" && !cluster.brokers.rebuilds.is_empty();
         let rebuild_container: &[&str] = if is_rebuilt { &[naming::REBUILD_CONTAINER] } else { &[] };
         let [ca_env, ca_volume, ca_mount]: [&[&str]; 3] = if cluster.verifies_certificates() {
             [&[naming::CA_VARIABLE], &[naming::CA_VOLUME], &[naming::CA_DIR]]

@@ -36,7 +36,7 @@ pub(super) fn provisioned(input: &ResolveInput<'_>, cluster: &Cluster) -> Vec<(F
     let mut claims = Vec::new();
     for (is_created, section, size, class) in [
         (
-            uses_claims && existing_claims(input).len() < cluster.groups.len(),
+            uses_claims && cluster.brokers.existing_claims.len() < cluster.groups.len(),
             "broker.persistence",
             &store.size,
             &store.storage_class,
@@ -58,7 +58,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
     let broker = &input.values.broker;
     let shared = || msg!("brokers cannot share a volume");
     let mut owners = BTreeMap::new();
-    for (index, claim) in &cluster.resolved().existing_claims {
+    for (index, claim) in &cluster.brokers.existing_claims {
         let error = if broker.persistence.r#type != PersistenceType::Claim {
             conflict(claim, "broker.persistence.type", msg!("both select the volume")).help("remove one of them")
         } else if broker.replicas > 1 {
@@ -73,7 +73,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         } else if let Some(other) = owners.insert(claim.as_str(), &claim.field) {
             conflict(claim, other, shared()).help("give each broker its own PVC")
         } else if *index == 0
-            && cluster.resolved().provisioned.is_empty()
+            && cluster.provisioned_claims.is_empty()
             && !broker.persistence.storage_class.is_empty()
         {
             conflict(claim, "broker.persistence.storageClass", msg!("both select the volume"))

@@ -125,7 +125,7 @@ impl UnusedKeyChecker<'_> {
         }
         if proxy.enabled {
             self.check_gateway(Role::Proxy);
-            let Autoscaling { min_replicas, max_replicas, .. } = self.cluster.resolved().autoscaling;
+            let Autoscaling { min_replicas, max_replicas, .. } = self.cluster.values.proxy.autoscaling;
             if min_replicas.is_some() {
                 self.report(&["proxy.replicas"], "the autoscaler sets the number of proxies");
             } else if max_replicas.is_none() {
@@ -149,7 +149,7 @@ impl UnusedKeyChecker<'_> {
         if !acl.enabled {
             self.report_section("acl", &[], "`acl.enabled` is false");
         }
-        if self.cluster.acl_pod().is_none() {
+        if self.cluster.acl_process.is_none() {
             self.report(&["aclSync"], "the Deployment is rendered only with ACL, and not with `acl.sync: create`");
         }
         if !toolbox.enabled {
@@ -211,7 +211,7 @@ impl UnusedKeyChecker<'_> {
                 "with `console.auth.existingSecret`, RocketMQ Dashboard always requires a login",
             );
         }
-        let is_exposed = |console: &Console| console.login != Login::Nobody && console.plaintext_exposure().is_some();
+        let is_exposed = |console: &Console| console.login != Login::None && console.plaintext_exposure().is_some();
         if !self.cluster.console.as_ref().is_some_and(is_exposed) {
             self.report(&["console.auth.plaintext"], "no login is exposed without TLS");
         }
@@ -299,7 +299,7 @@ impl UnusedKeyChecker<'_> {
             self.report(&["broker.persistence.size"], "only PVCs and local volumes have a size");
         }
         let has_claims = matches!(kind, PersistenceType::Claim | PersistenceType::Local);
-        if !has_claims && self.cluster.resolved().namesrv_persistence.is_none() {
+        if !has_claims && !self.cluster.values.namesrv.persistence.enabled {
             self.report(&["protectClaims"], "the cluster has no PVCs");
         }
         if self.values.traffic.per_second.is_none() {
@@ -310,7 +310,7 @@ impl UnusedKeyChecker<'_> {
             self.report(&["broker.persistence.storageClass", "controller.storageClass"], reason);
             self.report(&["broker.persistence.subPath"], "`broker.persistence.type` is not `claim`");
         }
-        if kind != PersistenceType::Claim || self.cluster.resolved().provisioned.is_empty() {
+        if kind != PersistenceType::Claim || self.cluster.provisioned_claims.is_empty() {
             let fields = ["broker.persistence.accessModes", "broker.persistence.selector"];
             self.report(&fields, "the brokers' volumes are already determined");
         }

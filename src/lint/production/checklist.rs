@@ -44,7 +44,7 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             fix: "remove `acl.enabled: false` and `acl.enforce: false`; see docs/security.md",
         },
         Item {
-            is_met: !has_acl || cluster.acl_sync().is_some_and(|sync| sync.mode >= SyncMode::Managed),
+            is_met: !has_acl || cluster.acl_sync().is_some_and(|mode| mode >= SyncMode::Managed),
             code: code::PRODUCTION_WITHOUT_PRUNE,
             field: "acl.sync",
             problem: "an ACL user that you remove from the values keeps its access",
@@ -58,14 +58,14 @@ fn security_items(cluster: &Cluster) -> [Item; 5] {
             fix: "set `tls.enabled: true` and `tls.mode: required`; see docs/tls.md",
         },
         Item {
-            is_met: cluster.allowed_clients().is_some(),
+            is_met: cluster.allowed_clients.is_some(),
             code: code::PRODUCTION_WITHOUT_CLIENT_LIST,
             field: "networkPolicy.clients",
             problem: "every Pod can reach the name servers, which list all topics and brokers",
             fix: "list your applications in `networkPolicy.clients`, without `networkPolicy.enabled: false`",
         },
         Item {
-            is_met: cluster.console.as_ref().is_none_or(|console| console.login != Login::Nobody),
+            is_met: cluster.console.as_ref().is_none_or(|console| console.login != Login::None),
             code: code::PRODUCTION_OPEN_DASHBOARD,
             field: "console",
             problem: "RocketMQ Dashboard has no login: anyone who reaches it has full access",

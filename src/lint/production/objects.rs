@@ -179,7 +179,7 @@ fn object_key(object: &Rendered) -> (&str, &str) {
 fn find_weaknesses(cluster: &Cluster, reference: &Parsed, actual: &Parsed) -> BTreeSet<(usize, Weakness)> {
     let expected: BTreeMap<_, _> = reference.objects.iter().map(object_key).zip(&reference.values).collect();
     // Without a client list, the checklist has the finding.
-    let open = match cluster.allowed_clients() {
+    let open = match cluster.allowed_clients.as_ref() {
         Some(_) => open_workloads((&reference.inventory, &reference.policies), (&actual.inventory, &actual.policies)),
         None => BTreeSet::new(),
     };

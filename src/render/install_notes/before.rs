@@ -63,7 +63,7 @@ fn autoscaling_step(cluster: &Cluster) -> Option<Step> {
          docs/platform.md shows how to avoid that",
         "如果 Proxy 已在运行且尚无自动扩缩容，它们会先缩到一个 Pod，再恢复到 {} 个；避免的方法见 docs/zh/platform.md",
     );
-    let proxies = cluster.proxies.as_ref().filter(|_| cluster.resolved().autoscaling.max_replicas.is_some())?;
+    let proxies = cluster.proxies.as_ref().filter(|_| cluster.values.proxy.autoscaling.max_replicas.is_some())?;
     Some(prerequisite_step(description, &[&proxies.replicas.to_string()], ""))
 }
 
@@ -107,7 +107,7 @@ fn volume_size_step(cluster: &Cluster) -> Step {
         let rate = cluster.messages_per_second().unwrap_or(EXAMPLE_MESSAGES_PER_SECOND);
         (format!("{}Gi", retention.recommended_gibibytes(cluster.broker_bytes_per_second(rate))), rate.into())
     };
-    let message_size = persistence.traffic.as_ref().map_or("1Ki", |traffic| traffic.size.as_str());
+    let message_size = cluster.brokers.traffic.size.as_str();
     prerequisite_step(description, &[&size, &retention.hours.to_string(), &rate.to_string(), message_size], "")
 }
 
@@ -139,7 +139,7 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
         "Check that a StorageClass is marked (default); otherwise the broker Pods stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
-    let uses_default_class = cluster.resolved().provisioned.iter().any(|(_, class)| class.is_empty());
+    let uses_default_class = cluster.provisioned_claims.iter().any(|(_, class)| class.is_empty());
     uses_default_class.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
 }
 
@@ -188,7 +188,7 @@ fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
     let mut generated = BTreeSet::new();
-    generated.extend(cluster.secrets_job().iter().flat_map(|job| &job.secrets).map(|secret| &secret.name));
+    generated.extend(cluster.generated_secrets.iter().map(|secret| &secret.name));
     let secrets = std::iter::once((&acl.admin_secret, true)).chain(acl.users.iter().map(|user| (&user.secret, false)));
     let named = secrets.filter(|(name, _)| !generated.contains(name));
     let lines: Vec<String> = named.map(|(name, is_admin)| command(name, is_admin)).collect();

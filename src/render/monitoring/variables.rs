@@ -179,7 +179,7 @@ fn disk_usage_query(cluster: &Cluster) -> Option<String> {
     }
     let pod_pattern = format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0));
     let mut pvc_pattern = naming::claim(CLAIM_TEMPLATE_NAME, &pod_pattern);
-    for claim in cluster.resolved().existing_claims.values() {
+    for claim in cluster.brokers.existing_claims.values() {
         pvc_pattern.extend(["|", &claim.replace('.', "[.]")]);
     }
     let matchers = format!("namespace=\"{}\", persistentvolumeclaim=~\"{pvc_pattern}\"", cluster.release.namespace);

@@ -9,37 +9,31 @@ use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::probe::exec_action;
 use super::{ObjectRenderer, agent, object, topics};
 use crate::cluster::acl_users::{ADMIN_DIR, DeclaredUsers, METRICS_PORT_VARIABLE, SYNC_COMPONENT, SYNC_FILE};
-use crate::cluster::{Cluster, Memory, Process, Resources, Role, naming};
+use crate::cluster::{Cluster, Process, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{mapping, sequence, subtree};
-use crate::values::{AclPod, LocatedResources};
 use crate::yaml;
 
 pub(in crate::render) const TEMPLATE: &str = "acl-sync-deployment.yaml.j2";
 
-/// `Role` cannot gain a variant. The sync needs the same image, credentials and jar as the topics Job.
-const ROLE: Role = Role::Topics;
-
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    let (Some(acl), Some(sync), Some(declared)) = (&cluster.acl, cluster.acl_sync(), cluster.declared_users()) else {
-        return Ok(());
-    };
+    let (Some(acl), Some(process)) = (&cluster.acl, &cluster.acl_process) else { return Ok(()) };
+    let Some(declared) = cluster.acl_sync().and_then(|_| cluster.declared_users()) else { return Ok(()) };
     let files = vec![ConfigMapFile { name: SYNC_FILE.to_owned(), text: declared.to_sync_file() }];
-    let process = process(cluster, &sync.pod);
     let labels = labels(cluster, SYNC_COMPONENT);
     let settings = PodSettings {
         grace_period: 1,
         annotations: network::checksum_annotation(&files),
         selector: Some(labels.clone()),
-        ..PodSettings::new(&process)
+        ..PodSettings::new(process)
     };
     let context = context! {
         selector => string_map_subtree(&labels),
-        container => pod::container_context(cluster, &process, container(cluster, &process)),
+        container => pod::container_context(cluster, process, container(cluster, process)),
         pod => pod::pod_context(cluster, settings),
-        readiness => subtree(exec_action(&agent::probe_command(cluster, ROLE, SYNC_COMPONENT))),
+        readiness => subtree(exec_action(&agent::probe_command(cluster, process.role, SYNC_COMPONENT))),
         passwords => subtree(sequence([passwords_volume(&declared, &acl.admin_secret)])),
     };
     // The running Pod rereads the ConfigMap, so a revocation need not wait for the brokers' sync wave. The Pod is ready
@@ -47,8 +41,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let name = naming::acl_sync(&cluster.release.name);
     let first_wave = Metadata::new(cluster, Component::Shared, name.clone());
     let last_wave = Metadata::in_last_sync_wave(cluster, Component::Shared, name);
-    renderer.emit(network::config_map(metadata(first_wave, &sync.pod, &labels), files)?)?;
-    renderer.emit(object(TEMPLATE, metadata(last_wave, &sync.pod, &labels), context))
+    renderer.emit(network::config_map(metadata(first_wave, process, &labels), files)?)?;
+    renderer.emit(object(TEMPLATE, metadata(last_wave, process, &labels), context))
 }
 
 pub(super) fn labels(cluster: &Cluster, component: &str) -> StringMap {
@@ -57,16 +51,9 @@ pub(super) fn labels(cluster: &Cluster, component: &str) -> StringMap {
     labels
 }
 
-pub(super) fn process(cluster: &Cluster, pod: &AclPod) -> Process {
-    let LocatedResources { requests, limits } = pod.resources.clone();
-    let memory = Memory { resources: Resources { requests, limits }, jvm: None };
-    let (image, origin) = cluster.image.mirrored_and_original();
-    Process { role: ROLE, image, origin, memory, workload: pod.workload.clone() }
-}
-
-pub(super) fn metadata(mut meta: Metadata, pod: &AclPod, selector: &StringMap) -> Metadata {
-    meta.annotations.extend(pod.workload.annotations.clone());
-    let mut labels = pod.workload.labels.clone();
+pub(super) fn metadata(mut meta: Metadata, process: &Process, selector: &StringMap) -> Metadata {
+    meta.annotations.extend(process.workload.annotations.clone());
+    let mut labels = process.workload.labels.clone();
     labels.extend(std::mem::take(&mut meta.labels));
     Metadata { labels, ..meta }.with_labels(selector)
 }
@@ -84,7 +71,7 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
         env = env.set(METRICS_PORT_VARIABLE, &port.to_string());
     }
     ContainerSettings {
-        command: agent::command(cluster, ROLE),
+        command: agent::command(cluster, process.role),
         args: vec![SYNC_COMPONENT.to_owned()],
         env: topics::with_agent_heap(process, env),
         ports: metrics.into_iter().collect(),

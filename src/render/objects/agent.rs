@@ -84,7 +84,7 @@ pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml
 /// Returns the `-javaagent` option for the server of a role, or `None` if that server does not load the agent.
 pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     let runs_election =
-        *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
+        *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.values.broker.coordinator.election;
     let arguments = match role {
         _ if !cluster.mounts_agent(role) => return None,
         Role::Broker if runs_election => "broker,election",
@@ -111,7 +111,7 @@ pub(super) fn with_env(cluster: &Cluster, env: Env) -> Env {
 }
 
 pub(super) fn with_log_format(cluster: &Cluster, env: Env) -> Env {
-    if cluster.resolved().logs_json && cluster.has_agent() { env.set("RMQ_LOG_FORMAT", "json") } else { env }
+    if cluster.values.logs.is_json() && cluster.has_agent() { env.set("RMQ_LOG_FORMAT", "json") } else { env }
 }
 
 /// Returns the command that starts the agent in its own JVM.

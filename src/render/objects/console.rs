@@ -145,7 +145,7 @@ fn users_volume(secret: &str) -> yaml::Value {
 /// password, and the dump contains the administrator's password.
 fn container(cluster: &Cluster, console: &Console, files: &ConfigFiles<'_>) -> ContainerSettings {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
-    let is_login_required = console.login != Login::Nobody;
+    let is_login_required = console.login != Login::None;
     let mut jvm_options = spring_boot::jvm_options(cluster, files);
     if console.login == Login::Accounts {
         jvm_options = format!("{jvm_options} {QUIET_TOPIC_STATISTICS}");

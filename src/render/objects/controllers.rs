@@ -93,7 +93,7 @@ pub(super) fn config_files(
 
 /// Returns the template context for a controller's store.
 pub(super) fn store_context(cluster: &Cluster, controllers: &Controllers) -> Value {
-    storage::Store::beside_brokers(cluster, &controllers.size, &cluster.resolved().controller_class).context()
+    storage::Store::beside_brokers(cluster, &controllers.size, &cluster.values.controller.storage_class).context()
 }
 
 /// Returns the controllers' local PVs, if the persistence type is `local`. Controller i is on node i.

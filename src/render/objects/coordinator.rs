@@ -12,7 +12,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     if !cluster.has_coordinator() {
         return None;
     }
-    let config = cluster.brokers.coordinator;
+    let config = &cluster.values.broker.coordinator;
     let tasks = [
         (config.election, "election"),
         (config.copying, "copying"),
@@ -22,7 +22,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let enabled_tasks: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| *is_enabled).map(|(_, name)| *name).collect();
 
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
-    let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
+    let env = Env::default().set("TZ", &cluster.values.timezone).set_from_field("POD_NAME", "metadata.name");
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
     // If the values define their own container named `coordinator`, this sidecar uses a different name.
     let workload = &cluster.brokers.process.workload;
@@ -38,8 +38,8 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
             .collect(),
         env: agent::with_env(cluster, env),
         resources: resources::resources([
-            &cluster.resolved().coordinator_resources.requests,
-            &cluster.resolved().coordinator_resources.limits,
+            &cluster.brokers.coordinator_resources.requests,
+            &cluster.brokers.coordinator_resources.limits,
         ]),
         mounts: mounts(cluster, group),
     };

@@ -38,7 +38,7 @@ pub(super) fn arguments(
     // A recreated Pod has a new IP address. The JVM's default DNS cache TTL of 30 s is too long for controllers.
     arguments.push("-Dsun.net.inetaddr.ttl=5".to_owned());
     arguments.push(format!("-Duser.home={USER_HOME}"));
-    arguments.push(format!("-Duser.timezone={}", cluster.timezone));
+    arguments.push(format!("-Duser.timezone={}", cluster.values.timezone));
     arguments.extend(tls::server_jvm_options(cluster));
     arguments.push(logback::system_property(cluster, process.role));
     arguments.extend(extra_options);
@@ -71,7 +71,7 @@ pub(super) fn server_container(
 /// If the platform assigns the UID, the user has no home directory in the image. The options then set `user.home`, so
 /// that `mqadmin` can write its log.
 pub(super) fn with_tool_options(cluster: &Cluster, env: Env) -> Env {
-    let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
+    let home = (!cluster.values.pod_security.fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
     let options: Vec<String> = home.into_iter().chain(tls::client_jvm_options(cluster)).collect();
     if options.is_empty() { env } else { env.set("JAVA_TOOL_OPTIONS", &options.join(" ")) }
 }

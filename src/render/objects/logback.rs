@@ -50,8 +50,8 @@ fn json_pattern() -> String {
 
 /// Returns the template variables for `logs.level` and `logs.format`.
 pub(super) fn settings(cluster: &Cluster) -> Value {
-    let level = cluster.resolved().log_level.as_deref().unwrap_or("INFO");
-    let json = cluster.resolved().logs_json;
+    let level = &*cluster.values.logs.level.to_ascii_uppercase();
+    let json = cluster.values.logs.is_json();
     context! {
         level,
         quiet_level => if level == "ERROR" { level } else { "WARN" },
@@ -81,8 +81,8 @@ pub(super) fn render_config_file(
     let context = context! {
         name => role.label(),
         old_files => MAX_ROTATED_FILES,
-        file_kilobytes => *cluster.logs.size_limit / 2 / (MAX_ROTATED_FILES + 1) / 1024,
-        stdout => cluster.logs.stdout,
+        file_kilobytes => *cluster.log_size_limit / 2 / (MAX_ROTATED_FILES + 1) / 1024,
+        stdout => cluster.values.logs.stdout,
         // `counts` adds the error log that the liveness probe of a controller reads to detect miscounted epochs.
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,

@@ -41,7 +41,7 @@ pub(super) fn broker_option(cluster: &Cluster, group: &BrokerGroup) -> Option<St
 pub(super) fn name_server_options(cluster: &Cluster) -> Vec<String> {
     let Some(members) = controller_option(cluster) else { return Vec::new() };
     let peers = naming::headless(&naming::name_servers(&cluster.release.name));
-    let guests = &cluster.resolved().guests;
+    let guests = &cluster.values.namesrv.guests;
     let mut options = vec![members];
     options.extend(service_option(cluster, NAME_SERVERS_OPTION, &peers));
     options.push(format!("{CLUSTER_OPTION}={}", cluster.cluster_name.as_str()));

@@ -107,7 +107,7 @@ fn workload_object(
         selector => string_map_subtree(pod_labels(cluster, pod.component)),
         container => pod::container_context(cluster, pod.process, main_container),
         pod => pod::pod_context(cluster, pod),
-        logs_limit => size::format_exact(*cluster.logs.size_limit),
+        logs_limit => size::format_exact(*cluster.log_size_limit),
         ..extra_context
     };
     object(template, meta, context)

@@ -103,7 +103,7 @@ fn config_files(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<Vec<
     if *cluster.mode == Mode::Controller && cluster.version.supports_wait_for_service() {
         settings.extend(STARTUP_DELAY_SETTINGS);
     }
-    if cluster.resolved().namesrv_persistence.is_some() {
+    if cluster.values.namesrv.persistence.enabled {
         settings.push(("kvConfigPath", &kv_path));
     }
     let mut files = match embedded_controllers(cluster) {
@@ -143,7 +143,10 @@ fn store_context(cluster: &Cluster) -> minijinja::Value {
     if let Some(controllers) = embedded_controllers(cluster) {
         return controllers::store_context(cluster, controllers);
     }
-    let Some(persistence) = &cluster.resolved().namesrv_persistence else { return store::no_store_context() };
+    let persistence = &cluster.values.namesrv.persistence;
+    if !persistence.enabled {
+        return store::no_store_context();
+    }
     let mut store = store::Store::beside_brokers(cluster, &persistence.size, &persistence.storage_class);
     store.settings.r#type = PersistenceType::Claim;
     store.context()

@@ -11,6 +11,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::digest;
 use crate::render::Component;
 use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
+use crate::values::IpFamilyPolicy;
 use crate::values::{ServiceType, TrafficPolicy};
 use crate::yaml;
 
@@ -87,7 +88,7 @@ pub(super) fn service(
         ServiceType::LoadBalancer => load_balancer_spec(cluster, &mut meta),
     };
     let service = context! { type => service_type.as_str(), balancer => subtree(balancer) };
-    let ip_family_policy = subtree(cluster.resolved().ip_family_policy.as_deref().unwrap_or_default());
+    let ip_family_policy = subtree(cluster.ip_family_policy.map_or("", IpFamilyPolicy::as_str));
     object(template, meta, context! { service, ip_family_policy, ..extra_context })
 }
 

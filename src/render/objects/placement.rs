@@ -26,7 +26,7 @@ pub(super) fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Va
 /// Without `minDomains`, the scheduler counts only the zones that currently have a node. It would put two replicas into
 /// one zone, where their volumes then stay, instead of waiting for the cluster autoscaler.
 pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml::Value> {
-    let zones = process.workload.zones.as_ref()?;
+    let zones = process.zones.as_ref()?;
     let is_proxy = process.role == Role::Proxy;
     let min_domains = if is_proxy { zones_for_proxies(zones.value) } else { zones.value };
     let mut fields = vec![

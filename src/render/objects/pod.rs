@@ -135,7 +135,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
 /// If the platform assigns the IDs, the Pod also needs the image's group: the official image installs RocketMQ in a
 /// home directory that other users cannot access.
 fn security_ids(cluster: &Cluster, uid: i64) -> yaml::Value {
-    if cluster.has_fixed_ids {
+    if cluster.values.pod_security.fixed_ids {
         return mapping(["runAsUser", "runAsGroup", "fsGroup"].map(|name| (name, yaml::Value::Int(uid))));
     }
     mapping([("supplementalGroups", sequence([yaml::Value::Int(UID)]))])
@@ -271,7 +271,7 @@ impl Env {
     /// Returns the main container's `env` list: `TZ`, then these variables, then the user's `extra_env`.
     fn into_value(self, cluster: &Cluster, extra_env: &[Node]) -> Value {
         subtree(sequence(
-            [env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env)),
+            [env_variable("TZ", &cluster.values.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env)),
         ))
     }
 }

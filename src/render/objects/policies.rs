@@ -119,7 +119,7 @@ fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
         // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
         let from = if console.is_outside() { IngressPeer::Anywhere } else { IngressPeer::AllPods };
         // `kubectl port-forward` connects through the Pod's loopback interface, which no policy affects.
-        let is_closed = console.is_on_loopback() || (!console.is_outside() && cluster.allowed_clients().is_some());
+        let is_closed = console.is_on_loopback() || (!console.is_outside() && cluster.allowed_clients.is_some());
         let ports = if is_closed { Vec::new() } else { vec![(u32::from(console.port), from)] };
         policies.push(policy(cluster, Role::Console, naming::console, ports));
     }
@@ -184,7 +184,7 @@ fn ingress_rule(cluster: &Cluster, port: u32, from: IngressPeer) -> yaml::Value 
 
 /// Returns the `from` list of a client port. Without `networkPolicy.clients` it is null, which allows every source.
 fn client_peers(cluster: &Cluster, from: IngressPeer) -> yaml::Value {
-    let Some(clients) = cluster.allowed_clients() else { return yaml::Value::Null };
+    let Some(clients) = cluster.allowed_clients.as_ref() else { return yaml::Value::Null };
     let mut peers = vec![mapping([("podSelector", label_selector(&release_selector(cluster)))])];
     for client in clients.iter() {
         if from == IngressPeer::ProxyClients || !client.proxies_only {

@@ -150,7 +150,7 @@ fn backend(cluster: &Cluster) -> Backend {
 }
 
 fn autoscaler(cluster: &Cluster, proxies: &Proxies) -> Option<Object> {
-    let autoscaling = &cluster.resolved().autoscaling;
+    let autoscaling = &cluster.values.proxy.autoscaling;
     let extra_context = context! {
         min_replicas => *proxies.replicas,
         max_replicas => autoscaling.max_replicas?,
@@ -209,7 +209,7 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
     let extra_context = context! {
         config => config_map_name(cluster),
         replicas => *proxies.replicas,
-        is_autoscaled => cluster.resolved().autoscaling.max_replicas.is_some(),
+        is_autoscaled => cluster.values.proxy.autoscaling.max_replicas.is_some(),
     };
     workload_object("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra_context)
 }

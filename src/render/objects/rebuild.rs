@@ -13,7 +13,7 @@ const VOLUME_VARIABLE: &str = "RMQ_VOLUME";
 /// Returns the init container for the Pods of a broker group that `broker.rebuild` names.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     let Component::Broker(index) = component else { return None };
-    let rebuild = cluster.resolved().rebuilds.get(&index)?;
+    let rebuild = cluster.brokers.rebuilds.get(&index)?;
     let group = cluster.groups.iter().find(|group| group.index == index)?;
 
     let env = Env::pod_identity().set("RMQ_REBUILD_FROM", &rebuild.from).set("RMQ_REBUILD_ID", &rebuild.id);

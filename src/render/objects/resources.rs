@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::{Cluster, Fact};
+use crate::cluster::{Cluster, Fact, Resources};
 use crate::k8s::Quantity;
 use crate::render::subtree::mapping;
-use crate::values::LocatedResources;
 use crate::yaml;
 
 type Amounts = BTreeMap<String, Fact<Quantity>>;
@@ -17,7 +16,7 @@ pub(super) fn resources([requests, limits]: [&Amounts; 2]) -> yaml::Value {
 
 /// Returns the field of an init container: `initResources`, completed with defaults that do not contradict it.
 pub(super) fn init_resources(cluster: &Cluster, [request_mib, limit_mib]: [u64; 2]) -> yaml::Value {
-    let LocatedResources { requests: set_requests, limits: set_limits } = &cluster.resolved().init_resources;
+    let Resources { requests: set_requests, limits: set_limits } = &cluster.init_resources;
     let (mut requests, mut limits) = (texts(set_requests), texts(set_limits));
     // Without a request, Kubernetes uses the limit.
     if set_limits.get("cpu").is_none_or(|limit| limit.milli() >= 10) {

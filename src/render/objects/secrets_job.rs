@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::acl_sync::{labels, metadata, process};
+use super::acl_sync::{labels, metadata};
 use super::metadata::Metadata;
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::{ObjectRenderer, agent, object, topics};
@@ -10,20 +10,19 @@ use crate::cluster::secrets::SECRETS_COMPONENT;
 use crate::cluster::{Cluster, Process, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::values::SecretsJob;
 
 pub(in crate::render) const TEMPLATE: &str = "secrets-job.yaml.j2";
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    let Some(job) = cluster.secrets_job() else { return Ok(()) };
+    let Some(shared) = cluster.acl_process.as_ref().filter(|_| !cluster.generated_secrets.is_empty()) else { return Ok(()) };
     let account = naming::secrets_account(&cluster.release.name);
     let labels = labels(cluster, SECRETS_COMPONENT);
-    let meta = |name| metadata(Metadata::new(cluster, Component::Shared, name), &job.pod, &labels);
+    let meta = |name| metadata(Metadata::new(cluster, Component::Shared, name), shared, &labels);
     for template in ["service-account.yaml.j2", "secrets-role.yaml.j2", "secrets-role-binding.yaml.j2"] {
         renderer.emit(object(template, meta(account.clone()), context! {}))?;
     }
 
-    let mut process = process(cluster, &job.pod);
+    let mut process = shared.clone();
     process.workload.service_account = account;
     renderer.emit_job(|content_hash| {
         let settings = PodSettings {
@@ -34,7 +33,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
             ..PodSettings::new(&process)
         };
         let context = context! {
-            container => pod::container_context(cluster, &process, container(cluster, job, &process)),
+            container => pod::container_context(cluster, &process, container(cluster, &process)),
             pod => pod::pod_context(cluster, settings),
         };
         object(TEMPLATE, meta(naming::secrets_job(&cluster.release.name, content_hash)), context)
@@ -42,7 +41,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 }
 
 /// The Job asks the first broker group which passwords are in use. Every other group has the same users.
-fn container(cluster: &Cluster, job: &SecretsJob, process: &Process) -> ContainerSettings {
+fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     let members = cluster.groups.iter().take(1).flat_map(|group| &group.members);
     let brokers: Vec<String> = members.map(|member| format!("{}:{}", member.fqdn, member.port)).collect();
     let env = Env::default()
@@ -50,7 +49,7 @@ fn container(cluster: &Cluster, job: &SecretsJob, process: &Process) -> Containe
         .set("CLUSTER_DOMAIN", &cluster.cluster_domain)
         .set("BROKERS", &brokers.join(" "));
     let mut args = vec![SECRETS_COMPONENT.to_owned()];
-    for secret in &job.secrets {
+    for secret in &cluster.generated_secrets {
         let kind = if secret.is_administrators { "administrator" } else { "user" };
         args.push(format!("{kind} {} {}", secret.user, secret.name));
     }

@@ -103,7 +103,7 @@ impl<'a> ConfigFiles<'a> {
 
 /// Returns the value of `JAVA_TOOL_OPTIONS`.
 pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String {
-    let mut options = vec!["-Duser.home=/tmp".to_owned(), format!("-Duser.timezone={}", cluster.timezone)];
+    let mut options = vec!["-Duser.home=/tmp".to_owned(), format!("-Duser.timezone={}", cluster.values.timezone)];
     options.extend(generated_heap_mib(files.process).map(|heap| format!("-Xmx{heap}m")));
     // TCP probes still pass when the heap is exhausted.
     options.push("-XX:+ExitOnOutOfMemoryError".to_owned());
@@ -119,7 +119,7 @@ pub(super) fn jvm_options(cluster: &Cluster, files: &ConfigFiles<'_>) -> String 
 pub(super) fn with_logging_env(cluster: &Cluster, files: &ConfigFiles<'_>, env: Env) -> Env {
     let extra_env = &files.process.workload.extra_env;
     let env = env.set_default("LOGGING_CONFIG", &files.absolute_path(LOGBACK_FILE), extra_env);
-    if cluster.resolved().logs_json { env.set_default("SPRING_MAIN_BANNERMODE", "off", extra_env) } else { env }
+    if cluster.values.logs.is_json() { env.set_default("SPRING_MAIN_BANNERMODE", "off", extra_env) } else { env }
 }
 
 /// Returns the heap of a Spring Boot application, unless the user's `extraEnv` may size it.

@@ -29,12 +29,12 @@ pub(super) struct Store<'a> {
 
 impl<'a> Store<'a> {
     pub(super) fn of_brokers(cluster: &Cluster, group: &'a BrokerGroup) -> Self {
-        let claim = cluster.resolved().existing_claims.get(&group.index);
+        let claim = cluster.brokers.existing_claims.get(&group.index);
         let existing_claim = claim.map_or_default(|claim| claim.value.clone());
         Self {
             settings: Persistence { existing_claim, ..cluster.brokers.persistence.value.clone() },
             mount_path: &group.store_path,
-            is_protected: cluster.resolved().protects_claims,
+            is_protected: cluster.values.protect_claims,
         }
     }
 
@@ -51,7 +51,7 @@ impl<'a> Store<'a> {
             class.clone_into(&mut settings.storage_class);
             settings.access_modes.clear();
         }
-        Self { settings, mount_path: naming::STORE_DIR, is_protected: cluster.resolved().protects_claims }
+        Self { settings, mount_path: naming::STORE_DIR, is_protected: cluster.values.protect_claims }
     }
 
     pub(super) fn context(&self) -> Value {

@@ -105,7 +105,7 @@ fn describe(object: &Rendered, mistake: &Mistake<'_>) -> Diagnostic {
 
 fn workload_of<'a>(cluster: &'a Cluster, object: &Rendered) -> Option<&'a Workload> {
     if objects::ACL_POD_TEMPLATES.contains(&object.template) {
-        return Some(&cluster.acl_pod()?.workload);
+        return Some(&cluster.acl_process.as_ref()?.workload);
     }
     Some(&cluster.processes().find(|process| Some(process.role) == object.component.role())?.workload)
 }

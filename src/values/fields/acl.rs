@@ -1,8 +1,10 @@
 //! ACL users and their permissions.
 
-use super::common::{AGENT_RESOURCES, COMMON};
-use crate::values::Permission;
-use crate::values::schema::{Field, Fields, Kind, defaults, format};
+use serde::{Deserialize, Serialize};
+
+use super::common::{AGENT_RESOURCES, COMMON, Resources, Workload};
+use crate::values::schema::{Fields, Kind, defaults, format};
+use crate::values::{Permission, StringMap, SyncMode};
 use crate::yaml::{Node, Value, list, mapping};
 
 /// Returns the users of values that have neither `acl.users` nor `acl.adminSecret`.
@@ -12,42 +14,46 @@ pub(crate) fn default_users() -> Value {
     vec![defaults::section_with_defaults(&[User::FIELDS], Some(&app))].into()
 }
 
-/// How far brokers follow `acl.users`. Each mode includes the one before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum SyncMode {
-    /// Brokers create missing users at startup.
-    Create,
-    /// The rules and passwords of the listed users are kept equal to the values.
-    Update,
-    /// Users that were listed earlier are deleted.
-    Managed,
-    /// Ordinary users that are not listed are deleted.
-    Prune,
-}
-
-impl SyncMode {
-    const NAMES: &[&str] =
-        &[Self::Create.as_str(), Self::Update.as_str(), Self::Managed.as_str(), Self::Prune.as_str()];
-
-    pub(crate) const fn as_str(self) -> &'static str {
-        match self {
-            Self::Create => "create",
-            Self::Update => "update",
-            Self::Managed => "managed",
-            Self::Prune => "prune",
-        }
-    }
-
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        [Self::Create, Self::Update, Self::Managed, Self::Prune].into_iter().find(|mode| mode.as_str() == text)
-    }
-}
-
 /// The fields of `aclSync`: resources, metadata and scheduling.
 pub(super) const ACL_SYNC_FIELDS: Fields = &[AGENT_RESOURCES, COMMON.split_at(8).0];
 
-/// The fields from which `aclSync` is decoded as a `Workload`.
-pub(crate) const ACL_SYNC_WORKLOAD: Fields = &[AGENT_RESOURCES, COMMON];
+/// The settings of the ACL sync's Pod, which also apply to the Secrets Job. They are a part of a [`Workload`].
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct AclPod {
+    resources: Resources,
+    labels: StringMap,
+    annotations: StringMap,
+    pod_annotations: StringMap,
+    node_selector: StringMap,
+    tolerations: Vec<Node>,
+    affinity: Node,
+    topology_spread: Vec<Node>,
+    priority_class_name: String,
+}
+
+impl From<AclPod> for Workload {
+    fn from(pod: AclPod) -> Self {
+        Self {
+            resources: pod.resources,
+            probes: None,
+            labels: pod.labels,
+            annotations: pod.annotations,
+            pod_annotations: pod.pod_annotations,
+            node_selector: pod.node_selector,
+            tolerations: pod.tolerations,
+            affinity: pod.affinity,
+            topology_spread: pod.topology_spread,
+            priority_class_name: pod.priority_class_name,
+            extra_env: Vec::new(),
+            extra_volumes: Vec::new(),
+            extra_volume_mounts: Vec::new(),
+            init_containers: Vec::new(),
+            sidecars: Vec::new(),
+            service_account: String::new(),
+        }
+    }
+}
 
 section! {
     /// The ACL settings.
@@ -64,15 +70,12 @@ section! {
         "Whether servers check requests. Set it to false only while you enable ACL on a running cluster: see \
          docs/security.md.",
         "服务端是否检查请求。仅在为运行中的集群启用 ACL 期间设为 false：见 docs/zh/security.md。";
-    + Field::new(
-        "sync",
-        Kind::Choice { default: "managed", words: SyncMode::NAMES },
+    "sync" sync: SyncMode = Kind::Choice { default: "managed", words: SyncMode::NAMES },
         "How far brokers follow `users`. `managed` applies changed rules and passwords, and deletes the users that you \
          remove. `prune` also deletes users made by hand, and `update` deletes none. `create` only creates missing \
          users, when a broker starts.",
         "Broker 在多大程度上遵循 `users`。`managed` 应用规则和密码的变更，并删除被移除的用户；`prune` 还会删除手动创建的用户，\
-         `update` 不删除任何用户；`create` 只在 Broker 启动时创建缺少的用户。",
-    );
+         `update` 不删除任何用户；`create` 只在 Broker 启动时创建缺少的用户。";
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
         "ACL users for clients. `sync` says which changes to them take effect. If neither this nor `adminSecret` is \
          set, the user `app` may use all topics and consumer groups.",
@@ -92,13 +95,10 @@ section! {
     "rules" rules: Vec<AccessRule> = Kind::Rows(&[AccessRule::FIELDS]),
         "The ACL user's permissions. A consumer needs one rule for its topic and one for its consumer group.",
         "该 ACL 用户的全部权限。消费者需要一条针对主题的规则和一条针对消费组的规则。";
-    + Field::new(
-        "monitor",
-        Kind::Switch(false),
+    "monitor" monitor: bool = Kind::Switch(false),
         "Whether the user may read statistics and list all topics and consumer groups, but no messages, users or \
          broker settings. Not available with `acl.sync: create`.",
-        "该用户能否读取统计信息、列出所有主题和消费组；不含消息、用户和 Broker 配置。`acl.sync: create` 不支持此项。",
-    );
+        "该用户能否读取统计信息、列出所有主题和消费组；不含消息、用户和 Broker 配置。`acl.sync: create` 不支持此项。";
 }
 
 section! {

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::common::{JVM_OPTIONS_FIELD, Workload, heap_field, limits_field, requests_field, resources_field};
-use crate::diagnostic::fact::Fact;
+use super::common::{JVM_OPTIONS_FIELD, Resources, Workload, heap_field, limits_field, requests_field, resources_field};
 use crate::k8s::Quantity;
 use crate::values::schema::{Field, Kind, format};
 use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, PersistenceType, StringMap};
@@ -68,41 +67,25 @@ section! {
     "rollout" rollout: Rollout = Kind::Section(&[Rollout::FIELDS]),
         "How running brokers are restarted.",
         "如何重启运行中的 Broker。";
-    "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS, COORDINATOR_RESOURCES_FIELD]),
+    "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS]),
         "A sidecar in each broker Pod that speeds up failover and repairs replication. See docs/coordinator.md.",
         "每个 Broker Pod 中的边车容器，用于加快故障切换并修复复制故障：见 docs/zh/coordinator.md。";
-    + Field::new(
-        "rebuild",
-        Kind::Rows(&[Rebuild::ROW]),
+    "rebuild" rebuild: Vec<Rebuild> = Kind::Rows(&[Rebuild::FIELDS]),
         "The broker groups to rebuild from one surviving store each, in `controller` mode. Follow \
          docs/guides/recover.md, and keep an entry until every old volume of its group is deleted.",
         "在 `controller` 模式下，要从一份幸存的存储重建的 Broker 组。请按 docs/zh/guides/recover.md 操作，\
-         并保留条目，直到该组的旧卷全部删除。",
-    );
+         并保留条目，直到该组的旧卷全部删除。";
 }
 
-/// An entry of `broker.rebuild`.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-pub(crate) struct Rebuild {
-    pub(crate) from: String,
-    pub(crate) id: String,
-}
-
-impl Rebuild {
-    pub(crate) const ROW: &[Field] = &[
-        Field::new(
-            "from",
-            Kind::required_text(&format::POD_NAME),
-            "The broker Pod whose store survives, such as `rocketmq-broker-2`. Its group is rebuilt.",
-            "存储得以保留的 Broker Pod，例如 `rocketmq-broker-2`。重建的是它所在的组。",
-        ),
-        Field::new(
-            "id",
-            Kind::required_text(&format::REBUILD_ID),
-            "A name for this rebuild, such as `incident-42`. Each later rebuild or restore needs a new one.",
-            "本次重建的名称，例如 `incident-42`。以后每次重建或恢复都要换一个新名称。",
-        ),
-    ];
+section! {
+    /// An entry of `broker.rebuild`.
+    Rebuild;
+    "from" from: String = Kind::required_text(&format::POD_NAME),
+        "The broker Pod whose store survives, such as `rocketmq-broker-2`. Its group is rebuilt.",
+        "存储得以保留的 Broker Pod，例如 `rocketmq-broker-2`。重建的是它所在的组。";
+    "id" id: String = Kind::required_text(&format::REBUILD_ID),
+        "A name for this rebuild, such as `incident-42`. Each later rebuild or restore needs a new one.",
+        "本次重建的名称，例如 `incident-42`。以后每次重建或恢复都要换一个新名称。";
 }
 
 section! {
@@ -147,12 +130,7 @@ const DIRECT_MEMORY_FIELD: Field = Field::new(
 section! {
     /// The storage for a broker's message store.
     #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is not a link")]
-    Persistence {
-        /// This is the top-level `traffic`. `cluster::resolve` sets it.
-        #[doc(hidden)]
-        #[serde(skip)]
-        traffic: Option<Fact<Traffic>>
-    };
+    Persistence;
     "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::NAMES },
         "The volume type. `claim`: a PVC from a StorageClass. `local`: replica i uses a directory on nodes[i] and is \
          pinned to that node. `hostPath`: a directory on whichever node runs the Pod. `emptyDir`: all data is lost \
@@ -210,7 +188,6 @@ section! {
 
 section! {
     /// The coordinator sidecar of each broker, with a flag for each of its tasks.
-    #[derive(Copy)]
     Coordinator;
     "enabled" enabled: bool = Kind::Switch(true),
         "Whether to run the coordinator sidecar. Without it, failover takes longer and some faults need manual repair.",
@@ -230,15 +207,10 @@ section! {
         "Whether the coordinator restarts brokers with inconsistent epochs. These occur after all brokers and \
          controllers stop at once, or the controllers lose their data.",
         "是否由 coordinator 重启 epoch 不一致的 Broker。所有 Broker 和控制器同时停止，或控制器丢失数据后，会出现这种情况。";
+    "resources" resources: Resources = Kind::Section(&[COORDINATOR_RESOURCES]),
+        "Resource requests and limits for the coordinator sidecar. A low CPU limit can delay a failover.",
+        "coordinator 边车容器的资源请求和限制。CPU 限制过低可能拖慢故障切换。";
 }
 
-/// The fields of `broker.coordinator.resources`. `Coordinator` is `Copy`, so `cluster::resolve` reads them separately.
-pub(crate) const COORDINATOR_RESOURCES: &[&[Field]] =
-    &[&[requests_field(&[("cpu", "20m"), ("memory", "64Mi")]), limits_field(&[("memory", "128Mi")])]];
-
-const COORDINATOR_RESOURCES_FIELD: &[Field] = &[Field::new(
-    "resources",
-    Kind::Section(COORDINATOR_RESOURCES),
-    "Resource requests and limits for the coordinator sidecar. A low CPU limit can delay a failover.",
-    "coordinator 边车容器的资源请求和限制。CPU 限制过低可能拖慢故障切换。",
-)];
+const COORDINATOR_RESOURCES: &[Field] =
+    &[requests_field(&[("cpu", "20m"), ("memory", "64Mi")]), limits_field(&[("memory", "128Mi")])];

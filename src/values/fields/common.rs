@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
 use crate::values::StringMap;
 use crate::values::schema::{Field, Fragment, Kind, format};
@@ -27,15 +26,7 @@ section! {
     Workload {
         resources: Resources,
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        probes: Option<Probes>,
-        /// This is the top-level `zones`, if it applies to the component. `cluster::resolve` sets it.
-        #[doc(hidden)]
-        #[serde(skip)]
-        zones: Option<Fact<u32>>,
-        /// The component's Gateway, and for brokers the settings of the whole cluster. `cluster::resolve` sets them.
-        #[doc(hidden)]
-        #[serde(skip)]
-        resolved: Box<super::Resolved>
+        probes: Option<Probes>
     };
     "labels" labels: StringMap = LABELS_KIND,
         "Extra labels for the component's objects and Pods.",

@@ -1,8 +1,8 @@
 //! RocketMQ Dashboard, which the values call `console`.
 
 use super::common::{ANNOTATIONS_KIND, Workload};
-use super::platform::GATEWAY_FIELDS;
-use crate::values::schema::{Field, Kind, format};
+use super::platform::Gateway;
+use crate::values::schema::{Kind, format};
 use crate::values::{ServiceType, StringMap};
 
 section! {
@@ -27,12 +27,9 @@ section! {
     "ingress" ingress: Ingress = Kind::Section(&[Ingress::FIELDS]),
         "An Ingress for RocketMQ Dashboard.",
         "控制台的 Ingress。";
-    + Field::new(
-        "gateway",
-        Kind::Section(&[GATEWAY_FIELDS]),
+    "gateway" gateway: Gateway = Kind::Section(&[Gateway::FIELDS]),
         "An HTTPRoute for RocketMQ Dashboard, which then requires a login. See docs/platform.md.",
-        "控制台的 HTTPRoute，使用时须启用登录。见 docs/zh/platform.md。",
-    );
+        "控制台的 HTTPRoute，使用时须启用登录。见 docs/zh/platform.md。";
     "auth" auth: ConsoleAuth = Kind::Section(&[ConsoleAuth::FIELDS]),
         "Access control for RocketMQ Dashboard, whose users can delete topics and send messages.",
         "谁可以使用控制台：它能删除主题、发送消息。";
@@ -77,10 +74,7 @@ section! {
         "Whether to allow access without a login, and not only by port forwarding. Anyone who reaches RocketMQ \
          Dashboard can then delete topics.",
         "是否允许不登录就使用控制台，且不限于端口转发。此时能访问控制台的人都可以删除主题。";
-    + Field::new(
-        "plaintext",
-        Kind::Switch(false),
+    "plaintext" plaintext: bool = Kind::Switch(false),
         "Whether the login may be exposed without TLS. Use only on trusted networks, or if a load balancer adds TLS.",
-        "是否允许不使用 TLS 就对外开放登录。仅用于可信网络，或由负载均衡器提供 TLS 的情况。",
-    );
+        "是否允许不使用 TLS 就对外开放登录。仅用于可信网络，或由负载均衡器提供 TLS 的情况。";
 }

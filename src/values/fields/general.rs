@@ -1,14 +1,14 @@
 //! Cluster-wide fields.
 
 use super::acl::ACL_SYNC_FIELDS;
-use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES, SPRING_BOOT_RESOURCES};
+use super::common::{AGENT_RESOURCES, ANNOTATIONS_KIND, SELECTOR_KIND, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES, SPRING_BOOT_RESOURCES};
 use super::patches::PATCH_FIELDS;
 use super::{
-    Acl, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,
+    Acl, AclPod, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,
     NetworkPolicy, Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob, Traffic,
 };
-use crate::values::schema::{Field, Kind, format};
-use crate::values::{Mode, PullPolicy};
+use crate::values::schema::{Fragment, Kind, format};
+use crate::values::{IpFamilyPolicy, Mode, PullPolicy, StringMap};
 use crate::yaml::{FieldPath, Node, Value};
 
 /// Returns the default that `mode` overrides, as (field path, default in this mode). A mode overrides at most one.
@@ -95,13 +95,10 @@ section! {
     "acl" acl: Acl = Kind::Section(&[Acl::FIELDS]),
         "Authentication and authorization for clients. See docs/accounts.md.",
         "客户端的认证与授权：见 docs/zh/accounts.md。";
-    + Field::new(
-        "aclSync",
-        Kind::Section(ACL_SYNC_FIELDS),
+    "aclSync" acl_sync: AclPod = Kind::Section(ACL_SYNC_FIELDS),
         "The Deployment that applies `acl.users` to running brokers, unless `acl.sync` is `create`. These \
          settings also apply to the Job that generates Secrets.",
-        "在 `acl.sync` 不是 `create` 时，把 `acl.users` 应用到运行中 Broker 的 Deployment。这些设置也用于生成 Secret 的 Job。",
-    );
+        "在 `acl.sync` 不是 `create` 时，把 `acl.users` 应用到运行中 Broker 的 Deployment。这些设置也用于生成 Secret 的 Job。";
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
         "TLS for client connections and between components. See docs/tls.md.",
         "客户端连接以及集群内部连接的 TLS：见 docs/zh/tls.md。";
@@ -148,6 +145,41 @@ section! {
         "Patches to rendered objects, for changes that no other field supports. They apply in order, and each must \
          match an object.",
         "对渲染出的对象打补丁，用于其他字段不支持的改动。按顺序应用；没有匹配的对象时报错。";
+    "commonLabels" common_labels: StringMap =
+        Kind::TextMap { key: &format::COMMON_LABEL_KEY, value: &format::LABEL_VALUE },
+        "Labels for every object and Pod, but not for selectors or PVCs. Changing them restarts all Pods. See \
+         docs/platform.md.",
+        "所有对象和 Pod 的标签，不会加入选择器和 PVC。修改会重启所有 Pod。见 docs/zh/platform.md。";
+    "commonAnnotations" common_annotations: StringMap = ANNOTATIONS_KIND,
+        "Annotations for every object, except Pods and PVCs.",
+        "所有对象（不含 Pod 和 PVC）的注解。";
+    "podAnnotations" pod_annotations: StringMap = ANNOTATIONS_KIND,
+        "Annotations for every Pod. A component's own `podAnnotations` override them, key by key.",
+        "所有 Pod 的注解。组件自己的 `podAnnotations` 会逐键覆盖它们。";
+    "nodeSelector" node_selector: StringMap = SELECTOR_KIND,
+        "Node labels that every Pod requires. A component's own `nodeSelector` overrides them, key by key.",
+        "所有 Pod 要求节点具备的标签。组件自己的 `nodeSelector` 会逐键覆盖它们。";
+    "tolerations" tolerations: Vec<Node> = Kind::Objects(Fragment::Tolerations),
+        "Tolerations for the Pods of every component that does not set its own.",
+        "Pod 容忍的污点，适用于所有未自行设置的组件。";
+    "priorityClassName" priority_class_name: String = Kind::optional_text(&format::NAME),
+        "The PriorityClass for the Pods of every component that does not set its own.",
+        "Pod 的 PriorityClass，适用于所有未自行设置的组件。";
+    "ipFamilyPolicy" ip_family_policy: IpFamilyPolicy =
+        Kind::Choice { default: "SingleStack", words: IpFamilyPolicy::NAMES },
+        "The `ipFamilyPolicy` of every Service.",
+        "所有 Service 的 `ipFamilyPolicy`。";
+    "protectClaims" protect_claims: bool = Kind::Switch(true),
+        "Keeps Argo CD and Flux from deleting the PVCs. It cannot change in a running cluster, so set it to false \
+         for one that was created without it. See docs/guides/gitops.md.",
+        "阻止 Argo CD 和 Flux 删除 PVC。运行中的集群不能修改此项；创建时未启用的集群请设为 false。见 docs/zh/guides/gitops.md。";
+}
+
+/// Returns true for a top-level key that many charts have, so that it does not identify `rmq`'s values.
+pub(crate) fn is_shared_key(key: &str) -> bool {
+    let of_metadata = ["commonLabels", "commonAnnotations", "podAnnotations", "protectClaims"];
+    let of_placement = ["nodeSelector", "tolerations", "priorityClassName", "ipFamilyPolicy"];
+    of_metadata.contains(&key) || of_placement.contains(&key)
 }
 
 section! {

@@ -6,11 +6,10 @@
 /// secret. Users see both descriptions.
 ///
 /// A struct field in braces after the section's name gets no entry in `FIELDS`. Components declare their shared
-/// `workload` field this way. It also carries cluster-wide settings into [`Cluster`](crate::cluster::Cluster), whose
-/// own structs are public API and cannot gain fields.
+/// `workload` field this way.
 ///
-/// A line `+ entry;` adds an entry to `FIELDS` without a struct field. Components declare `resources` this way, because
-/// its defaults differ per component.
+/// A line `+ entry;` adds the entry of such a field. Components declare `resources` this way, because its defaults differ
+/// per component.
 macro_rules! section {
     (
         $(#[$attribute:meta])+
@@ -47,16 +46,13 @@ mod operation;
 mod patches;
 mod platform;
 mod proxy;
-mod resolved;
 mod tls;
 mod topics;
 
 pub use {
     acl::*, agent::*, broker::*, common::*, console::*, controller::*, general::*, namesrv::*, network::*,
-    operation::*, proxy::*, resolved::*, tls::*, topics::*,
+    operation::*, platform::*, proxy::*, tls::*, topics::*,
 };
 
-pub(crate) use platform::*;
-
 /// The top-level fields, in the order in which the reference pages and `rmq init` list them.
-pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS, SHARED_FIELDS];
+pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS];

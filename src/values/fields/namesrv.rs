@@ -3,7 +3,7 @@
 use super::common::{JVM_OPTIONS_FIELD, Jvm, Workload, heap_field};
 use crate::k8s::Quantity;
 use crate::values::StringMap;
-use crate::values::schema::{Field, Kind, format};
+use crate::values::schema::{Kind, format};
 
 section! {
     /// The name servers.
@@ -22,10 +22,10 @@ section! {
          without downtime. See docs/guides/move.md.",
         "另一个 RocketMQ 集群的 NameServer，写作 `主机:端口`。Broker 也会注册到那里，迁移时业务不中断：\
          见 docs/zh/guides/move.md。";
-    + Field::new("guests", Kind::Texts(&format::ADDRESS),
+    "guests" guests: Vec<String> = Kind::Texts(&format::ADDRESS),
         "With ACL, the other clusters that may register with these name servers, as DNS names or IPv4 addresses of \
          their Pods. See docs/clients.md.",
-        "启用 ACL 时，允许向这些 NameServer 注册的其他集群，写作其 Pod 的 DNS 名称或 IPv4 地址。见 docs/zh/clients.md。");
+        "启用 ACL 时，允许向这些 NameServer 注册的其他集群，写作其 Pod 的 DNS 名称或 IPv4 地址。见 docs/zh/clients.md。";
     "config" config: StringMap = Kind::Settings(&format::CONFIG_KEY),
         "Settings for namesrv.conf, validated against `version`. Keys that `rmq` manages are rejected.",
         "namesrv.conf 中的键，按 `version` 检查。由 `rmq` 自动生成的键不能在这里设置。";

@@ -1,8 +1,10 @@
 //! External access, network policies and DNS.
 
+use std::collections::BTreeMap;
+
 use super::common::{ANNOTATIONS_KIND, SELECTOR_KIND};
 use crate::k8s::PortRange;
-use crate::values::schema::{Field, Kind, format};
+use crate::values::schema::{Kind, format};
 use crate::values::{Advertise, DnsStrategy, Exposure, StringMap, TrafficPolicy};
 
 section! {
@@ -53,20 +55,18 @@ section! {
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Service annotations for your cloud provider, for example to request an internal load balancer.",
         "给云平台的注解，例如创建内网负载均衡器。";
-    + Field::new(
-        "services",
-        Kind::Table {
-            key: &format::NAME,
-            fields: &[&[Field::new(
-                "annotations",
-                ANNOTATIONS_KIND,
-                "Annotations for this Service. They override those for all load balancers.",
-                "该 Service 的注解，会覆盖所有负载均衡器共用的同名注解。",
-            )]],
-        },
+    "services" services: BTreeMap<String, LoadBalancerService> =
+        Kind::Table { key: &format::NAME, fields: &[LoadBalancerService::FIELDS] },
         "Settings for single load balancers, keyed by Service name.",
-        "单个负载均衡器的设置，以其 Service 名为键。",
-    );
+        "单个负载均衡器的设置，以其 Service 名为键。";
+}
+
+section! {
+    /// The settings of one `LoadBalancer` Service.
+    LoadBalancerService;
+    "annotations" annotations: StringMap = ANNOTATIONS_KIND,
+        "Annotations for this Service. They override those for all load balancers.",
+        "该 Service 的注解，会覆盖所有负载均衡器共用的同名注解。";
 }
 
 section! {

@@ -2,8 +2,8 @@
 
 use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SPRING_BOOT_RESOURCES, Workload};
 use crate::k8s::Quantity;
-use crate::values::StringMap;
-use crate::values::schema::{Field, Kind, format};
+use crate::values::{LogFormat, StringMap};
+use crate::values::schema::{Kind, format};
 
 section! {
     /// Prometheus metrics.
@@ -85,18 +85,19 @@ section! {
         "The size limit of the log volume. Log files use at most half, because Kubernetes evicts a Pod that exceeds \
          the limit.",
         "日志卷的大小。日志最多占用一半，因为卷写满时 Kubernetes 会驱逐 Pod。";
-    + Field::new(
-        "level",
+    "level" level: String =
         Kind::Choice { default: "INFO", words: &["DEBUG", "INFO", "WARN", "ERROR", "debug", "info", "warn", "error"] },
         "The lowest level that is logged. The agent's few lines are always logged.",
-        "记录日志的最低级别。agent 的少量日志始终记录。",
-    );
-    + Field::new(
-        "format",
-        Kind::Choice { default: "text", words: &["text", "json"] },
+        "记录日志的最低级别。agent 的少量日志始终记录。";
+    "format" format: LogFormat = Kind::Choice { default: "text", words: LogFormat::NAMES },
         "The log format. With `json`, each event is one line, including its stack trace. See docs/platform.md.",
-        "日志格式。取 `json` 时，每个事件连同堆栈只占一行。见 docs/zh/platform.md。",
-    );
+        "日志格式。取 `json` 时，每个事件连同堆栈只占一行。见 docs/zh/platform.md。";
+}
+
+impl Logs {
+    pub(crate) fn is_json(&self) -> bool {
+        self.format == LogFormat::Json
+    }
 }
 
 section! {

@@ -3,8 +3,8 @@
 use super::common::{
     ANNOTATIONS_KIND, JVM_OPTIONS_FIELD, Jvm, Workload, heap_field, limits_field, requests_field, resources_field,
 };
-use super::platform::{AUTOSCALING_FIELDS, GATEWAY_FIELDS};
-use crate::values::schema::{Field, Kind, format};
+use super::platform::{Autoscaling, Gateway};
+use crate::values::schema::{Kind, format};
 use crate::values::{ServiceType, StringMap};
 
 section! {
@@ -16,13 +16,10 @@ section! {
     "replicas" replicas: u32 = Kind::count(2, 1, 64),
         "The number of proxies. Any proxy can serve any client.",
         "Proxy 的数量，任何一个都可以服务任何客户端。";
-    + Field::new(
-        "autoscaling",
-        Kind::Section(&[AUTOSCALING_FIELDS]),
+    "autoscaling" autoscaling: Autoscaling = Kind::Section(&[Autoscaling::FIELDS]),
         "A HorizontalPodAutoscaler for the proxies. Enabling it briefly scales a running Deployment to one Pod: see \
          docs/platform.md.",
-        "Proxy 的 HorizontalPodAutoscaler。启用时，运行中的 Deployment 会短暂缩到一个 Pod：见 docs/zh/platform.md。",
-    );
+        "Proxy 的 HorizontalPodAutoscaler。启用时，运行中的 Deployment 会短暂缩到一个 Pod：见 docs/zh/platform.md。";
     "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::NAMES },
         "The Service type for the proxies. `ClusterIP` serves in-cluster clients only; `NodePort` and `LoadBalancer` \
          also serve external clients.",
@@ -44,12 +41,9 @@ section! {
     "ingress" ingress: ProxyIngress = Kind::Section(&[ProxyIngress::FIELDS]),
         "An Ingress for gRPC clients. Remoting clients cannot use it.",
         "供 gRPC 客户端使用的 Ingress。remoting 客户端不能使用它。";
-    + Field::new(
-        "gateway",
-        Kind::Section(&[GATEWAY_FIELDS]),
+    "gateway" gateway: Gateway = Kind::Section(&[Gateway::FIELDS]),
         "A GRPCRoute for gRPC clients. Remoting clients cannot use it. See docs/platform.md.",
-        "供 gRPC 客户端使用的 GRPCRoute。remoting 客户端不能使用它。见 docs/zh/platform.md。",
-    );
+        "供 gRPC 客户端使用的 GRPCRoute。remoting 客户端不能使用它。见 docs/zh/platform.md。";
     "config" config: StringMap = Kind::Settings(&format::CONFIG_KEY),
         "Settings for rmq-proxy.json, validated against `version`. Keys that `rmq` manages are rejected.",
         "rmq-proxy.json 中的键，按 `version` 检查。由 `rmq` 自动生成的键不能在这里设置。";

@@ -16,14 +16,16 @@ use crate::yaml::Node;
 /// Values with an item in every list and an entry in every map, so that nested fields are covered too.
 const FULLY_POPULATED_VALUES: &str = r#"{
     "nodes": [{"name": "a", "address": "10.0.0.1"}],
+    "acl": {"users": [{"name": "a"}]},
     "image": {"pullSecrets": ["s"]},
     "broker": {
         "groupOverrides": {"0": {"brokerName": "b", "peers": ["n0-a:1"], "storePath": "/a", "uid": 5}, "1": {}},
         "config": {"a": "1"}, "configUnchecked": {"b": "2"}, "labels": {"c": "d"},
         "affinity": {"nodeAffinity": {}}, "sidecars": [{"name": "x"}], "probes": {"startup": {"periodSeconds": 2.5}},
-        "jvm": {"options": ["-Xss1m"]}
+        "jvm": {"options": ["-Xss1m"]}, "rebuild": [{"from": "a", "id": "b"}]
     },
     "metrics": {"exporter": {"tolerations": [{"key": "a"}]}},
+    "external": {"loadBalancer": {"services": {"a": {}}}},
     "smokeTest": {"nodeSelector": {"a": "b"}}
 }"#;
 
@@ -50,29 +52,7 @@ fn the_field_table_matches_the_structs() {
         let tree = section_with_defaults(ROOT, Some(&user));
         let values = Values::deserialize(&tree).expect("values");
         let serialized = serde_json::to_value(&values).expect("JSON");
-        let mut expected = as_json(&tree);
-        // These values have no struct field, so `cluster::resolve` reads them from the tree.
-        expected.as_object_mut().expect("a section").retain(|key, _| !crate::values::is_shared_key(key));
-        for (section, key) in [
-            ("", "aclSync"),
-            ("/acl", "sync"),
-            ("/broker", "rebuild"),
-            ("/broker/coordinator", "resources"),
-            ("/console", "gateway"),
-            ("/console/auth", "plaintext"),
-            ("/external/loadBalancer", "services"),
-            ("/logs", "format"),
-            ("/logs", "level"),
-            ("/namesrv", "guests"),
-            ("/proxy", "autoscaling"),
-            ("/proxy", "gateway"),
-        ] {
-            expected.pointer_mut(section).and_then(|section| section.as_object_mut()).expect("a section").remove(key);
-        }
-        for user in expected["acl"]["users"].as_array_mut().expect("a list") {
-            user.as_object_mut().expect("a user").remove("monitor");
-        }
-        assert_eq!(serialized, expected);
+        assert_eq!(serialized, as_json(&tree));
     }
 }
 

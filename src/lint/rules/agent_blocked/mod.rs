@@ -29,7 +29,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 
 /// This is only a warning, because `rmq images --build-context` reads the same values to find its base image.
 fn check_image(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(setting) = &cluster.resolved().jars_in_image else { return };
+    let Some(setting) = &cluster.jars_in_image else { return };
     let image = Image::from_reference(&cluster.image.origin);
     let is_stock = image.is_official() && image.version().is_some() && image.base_tag() == image.tag.as_deref();
     if is_stock && Role::ALL.iter().any(|role| cluster.checks_image(*role)) {
@@ -53,7 +53,7 @@ fn describe_conflict(cluster: &Cluster, key: &str, value: &str) -> Option<(Messa
             msg!("`bindAddress` opens only one address, but the agent needs both loopback and the Pod's address"),
             msg!("remove `bindAddress`; to restrict access, use `networkPolicy.clients`"),
         )),
-        "storePathEpochFile" if has_controllers && cluster.has_coordinator() && cluster.brokers.coordinator.epochs => {
+        "storePathEpochFile" if has_controllers && cluster.has_coordinator() && cluster.values.broker.coordinator.epochs => {
             let is_default = cluster
                 .groups
                 .iter()

@@ -19,7 +19,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(agent) = cluster.agent().filter(|agent| !agent.enabled) else { return };
+    let agent = &cluster.agent;
+    if agent.enabled {
+        return;
+    }
     let mut consequences = risks(cluster);
     let severity = if consequences.is_empty() { Severity::Info } else { Severity::Warning };
     if cluster.proxies.is_some() {

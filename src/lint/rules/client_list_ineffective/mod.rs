@@ -25,7 +25,7 @@ pub(crate) fn blocks_clients(message: &Message) -> bool {
 }
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(clients) = cluster.allowed_clients() else { return };
+    let Some(clients) = cluster.allowed_clients.as_ref() else { return };
     for publication in cluster.proxy_publications() {
         diagnostics.extend(check_publication(cluster, clients, &publication).into_iter().collect());
     }

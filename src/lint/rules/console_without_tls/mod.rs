@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(console) = &cluster.console else { return };
-    if console.login != Login::Nobody
+    if console.login != Login::None
         && !console.accepts_plaintext
         && let Some(exposure) = console.plaintext_exposure()
     {

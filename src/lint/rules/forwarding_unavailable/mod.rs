@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(forward) = cluster.requested_forwarding() else { return };
+    let Some(forward) = cluster.brokers.forward.as_ref() else { return };
     let needed_replicas = if *cluster.brokers.acknowledge == Acknowledge::OneCopy { 2 } else { 3 };
     let (finding, remedy) = if *cluster.mode != Mode::Controller {
         let message =

@@ -69,10 +69,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         matches!(cluster.metrics, Metrics::Exporter(_)) || (cluster.proxies.is_some() && !cluster.has_agent());
     let runs_join = cluster.has_agent() && !cluster.name_servers.joined.is_empty();
     diagnostics.extend(check_pool_in_values(cluster).into_iter().collect());
-    let resolved = cluster.resolved();
     for (has_jvm, resources, required) in [
-        (cluster.has_coordinator(), &resolved.coordinator_resources, 96 * MIB),
-        (runs_mqadmin || runs_join, &resolved.init_resources, if runs_mqadmin { 256 * MIB } else { 96 * MIB }),
+        (cluster.has_coordinator(), &cluster.brokers.coordinator_resources, 96 * MIB),
+        (runs_mqadmin || runs_join, &cluster.init_resources, if runs_mqadmin { 256 * MIB } else { 96 * MIB }),
     ] {
         if let Some(limit) = resources.limits.get("memory").filter(|limit| has_jvm && limit.units() < required) {
             let help = msg!("set `{}: {}` or more", limit.field, format_mebibytes(required));

@@ -40,10 +40,9 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Checks the containers that run no server.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let resolved = cluster.resolved();
-    let ours = [&resolved.coordinator_resources, &resolved.init_resources].into_iter();
-    for located in ours.chain(cluster.acl_pod().map(|pod| &pod.resources)).chain(&resolved.user_container_resources) {
-        check(&Resources { requests: located.requests.clone(), limits: located.limits.clone() }, false, diagnostics);
+    let of_users = cluster.processes().flat_map(|process| &process.user_container_resources);
+    for resources in cluster.helper_resources().chain(of_users) {
+        check(resources, false, diagnostics);
     }
 }
 

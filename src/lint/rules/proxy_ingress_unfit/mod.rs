@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     check_gateway(cluster, diagnostics);
-    let Some(ingress) = &cluster.resolved().proxy_ingress else { return };
+    let Some(ingress) = cluster.proxy_ingress() else { return };
     if !["nginx", "ingress-nginx"].contains(&ingress.class_name.as_str()) {
         diagnostics.push(
             ingress
@@ -34,7 +34,7 @@ fn check_gateway(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if !gateway.create_route {
         return;
     }
-    if cluster.resolved().autoscaling.max_replicas.unwrap_or(*proxies.replicas) > 1 {
+    if cluster.values.proxy.autoscaling.max_replicas.unwrap_or(*proxies.replicas) > 1 {
         diagnostics.push(
             gateway
                 .warning(CODE, "gRPC consumers fail if the Gateway spreads their calls over several proxies")

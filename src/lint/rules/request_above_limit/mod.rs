@@ -22,11 +22,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let resolved = cluster.resolved();
-    let of_sync = cluster.acl_pod().map(|pod| &pod.resources);
-    for located in [&resolved.coordinator_resources, &resolved.init_resources].into_iter().chain(of_sync) {
-        check(&[&Resources { requests: located.requests.clone(), limits: located.limits.clone() }], diagnostics);
-    }
+    check(&cluster.helper_resources().collect::<Vec<_>>(), diagnostics);
 }
 
 fn check(containers: &[&Resources], diagnostics: &mut Diagnostics) {

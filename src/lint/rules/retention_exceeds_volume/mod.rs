@@ -22,9 +22,7 @@ const MAX_VOLUME_GIBIBYTES: u64 = 64 << 10;
 
 /// Checks the expected `traffic` in the values against the brokers' message size limit and volume size.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let (Some(traffic), Some(rate)) = (&cluster.brokers.persistence.traffic, cluster.messages_per_second()) else {
-        return;
-    };
+    let (traffic, Some(rate)) = (&cluster.brokers.traffic, cluster.messages_per_second()) else { return };
     let finding = check_message_size(cluster, traffic).or_else(|| check_volume(cluster, traffic, rate));
     diagnostics.extend(finding.into_iter().collect());
 }

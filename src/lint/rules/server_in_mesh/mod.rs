@@ -4,6 +4,8 @@
 //! - Istio documentation, "Health Checking of Istio Services": the sidecar accepts connections on every port.
 //! - linkerd/linkerd2, issue 7777.
 
+use std::collections::BTreeSet;
+
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
@@ -22,7 +24,10 @@ pub(super) const RULE: Rule = Rule {
 const HELP: &str = "keep brokers, controllers and name servers out of the mesh; see docs/platform.md";
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for request in &cluster.resolved().mesh_requests {
+    let mut fields = BTreeSet::new();
+    let servers = cluster.processes().filter(|it| matches!(it.role, Role::Broker | Role::Controller | Role::NameServer));
+    // Several servers can inherit one top-level field.
+    for request in servers.filter_map(|server| server.mesh_request.as_ref()).filter(|it| fields.insert(&it.field)) {
         diagnostics.push(request.warning(CODE, message(request.value)).help(HELP));
     }
 }

@@ -52,7 +52,7 @@ pub(super) fn check(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 let field = format!("{}.jvm.options[{index}]", process.role.section());
                 let error =
                     Diagnostic::error(CODE, msg!("the JVM rejects `{}`, so the server exits at startup", &field));
-                let location = process.workload.resolved.jvm_option_locations.get(index).copied().flatten();
+                let location = process.jvm_option_locations.get(index).copied().flatten();
                 diagnostics.push(error.at(location).path(field).help(help));
                 break;
             }

@@ -111,7 +111,7 @@ fn check_mutual_tls(cluster: &Cluster) -> Option<Diagnostic> {
     })?;
 
     let options = process.memory.jvm.iter().flat_map(|jvm| &jvm.options);
-    let mut located = options.zip(&process.workload.resolved.jvm_option_locations);
+    let mut located = options.zip(&process.jvm_option_locations);
     let location = located.find(|(option, _)| option.contains("need.client.auth")).and_then(|(_, location)| *location);
     let message =
         "`rmq` does not support mutual TLS: its components have no client certificate, so servers reject them";

@@ -137,7 +137,7 @@ fn check_tiered_backend(cluster: &Cluster, plug_in: &ConfigEntry) -> Option<Diag
 /// RocketMQ MQTT and ordered topics keep their metadata in the name servers' KV config.
 fn check_kv_config(cluster: &Cluster) -> Option<Diagnostic> {
     if cluster.shares_name_servers()
-        || cluster.resolved().namesrv_persistence.is_some()
+        || cluster.values.namesrv.persistence.enabled
         || cluster.config_entry(ConfigFile::NameServer, "kvConfigPath").is_some()
     {
         return None;

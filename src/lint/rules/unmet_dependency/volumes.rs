@@ -15,7 +15,7 @@ pub(super) enum Storage {
 
 /// Reports other PVCs that have the class of the brokers' static volumes, because they have no selector.
 pub(super) fn check_static(cluster: &Cluster) -> Option<Diagnostic> {
-    let mut claims = cluster.resolved().provisioned.iter();
+    let mut claims = cluster.provisioned_claims.iter();
     let (_, brokers_class) = claims.next().filter(|(size, _)| size.field.starts_with("broker."))?;
     let has_selector = !cluster.brokers.persistence.selector.is_empty();
     let (size, _) = claims.find(|(_, class)| {
@@ -31,7 +31,7 @@ pub(super) fn check_static(cluster: &Cluster) -> Option<Diagnostic> {
 /// Returns the worst storage that any reader of `file` has at `path`. Other rules check the store's own volume type.
 pub(super) fn storage_at(cluster: &Cluster, file: ConfigFile, path: &str) -> Option<Storage> {
     let name_servers = &cluster.name_servers.process;
-    let has_store = cluster.has_embedded_controllers() || cluster.resolved().namesrv_persistence.is_some();
+    let has_store = cluster.has_embedded_controllers() || cluster.values.namesrv.persistence.enabled;
     let (process, mut stores) = match file {
         ConfigFile::Broker => {
             (&cluster.brokers.process, cluster.groups.iter().map(|group| Some(group.store_path.as_str())).collect())

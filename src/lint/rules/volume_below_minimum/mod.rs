@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 const MINIMUM_SIZES: [(&str, u64); 3] = [("alicloud-disk", 20), ("vultr-block-storage", 10), ("hyperdisk", 4)];
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for (size, class) in &cluster.resolved().provisioned {
+    for (size, class) in &cluster.provisioned_claims {
         let Some((_, minimum)) = MINIMUM_SIZES.iter().find(|(part, _)| class.contains(part)) else { continue };
         if size.units() < minimum * GIB {
             let message = msg!(

@@ -29,7 +29,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if let Some(finding) = check_count(cluster, zones) {
         diagnostics.push(finding);
     }
-    for process in cluster.processes().filter(|process| process.workload.zones.is_some()) {
+    for process in cluster.processes().filter(|process| process.zones.is_some()) {
         let pod = Node::generated(mapping([("affinity", process.workload.affinity.value.clone())]));
         let allowed = if process.workload.node_selector.contains_key(ZONE_LABEL) {
             1
