@@ -83,7 +83,7 @@ pub use {
     cluster::reach::{Access, Position, Reach, Verdict},
     cluster::{Cluster, RequestedRelease},
     i18n::Language,
-    plan::{Assessment as PlanAssessment, ChangeNote, Effect, Plan},
+    plan::{ChangeNote, Effect, Plan},
     post_render::Config as PostRenderConfig,
     render::Rendered,
     status::{Answers, BrokerGroupStatus, Check, CheckState, Health, Status},

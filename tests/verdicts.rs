@@ -30,7 +30,7 @@ fn plan(old: &str, new: &str) -> String {
     let (_, stdout, all) = run("plan a.yaml b.yaml -o json", [old, new]);
     assert!(!stdout.is_empty(), "{all}");
     let plan: Value = serde_json::from_str(&stdout).unwrap();
-    let is_unknown = plan["severity"] != "stop" && plan["unknown"] != json!([]);
+    let is_unknown = plan["severity"] != "outage" && plan["notAssessed"] != json!([]);
     if is_unknown { "unknown" } else { plan["severity"].as_str().unwrap() }.to_owned()
 }
 
@@ -71,9 +71,9 @@ fn larger_brokers() -> String {
 fn a_rollout_counts_the_unready_pods_of_every_workload() {
     let cases: [(&[&str], &str); 4] = [
         (&["ctl-1"], "restart"),
-        (&["ctl-1", "ctl-2"], "stop"),
-        (&["broker-2"], "stop"),
-        (&["ns-0", "ns-1", "ns-2"], "stop"),
+        (&["ctl-1", "ctl-2"], "outage"),
+        (&["broker-2"], "outage"),
+        (&["ns-0", "ns-1", "ns-2"], "outage"),
     ];
     for (unready, expected) in cases {
         let pods: Vec<Value> =
@@ -88,9 +88,9 @@ fn each_new_pod_needs_a_suitable_node() {
     let taint = |effect| json!({"taints": [{"key": "gpu", "effect": effect}]});
     for (spec, status, expected) in [
         (taint("PreferNoSchedule"), room.clone(), "restart"),
-        (taint("NoSchedule"), room.clone(), "stop"),
-        (json!({}), json!({"allocatable": {"memory": "3Gi"}}), "stop"),
-        (json!({}), json!({"conditions": [{"type": "Ready", "status": "Unknown"}]}), "stop"),
+        (taint("NoSchedule"), room.clone(), "outage"),
+        (json!({}), json!({"allocatable": {"memory": "3Gi"}}), "outage"),
+        (json!({}), json!({"conditions": [{"type": "Ready", "status": "Unknown"}]}), "outage"),
     ] {
         let nodes = [
             live("Node", "a", &json!({}), &room),
@@ -105,9 +105,9 @@ fn each_new_pod_needs_a_suitable_node() {
 fn quotas_and_limit_ranges_must_admit_the_new_pods() {
     for (hard, used, expected) in [
         ("24Gi", json!("18Gi"), "restart"),
-        ("24Gi", json!("19Gi"), "stop"),
+        ("24Gi", json!("19Gi"), "outage"),
         ("24Gi", Value::Null, "unknown"),
-        ("23Gi", Value::Null, "stop"),
+        ("23Gi", Value::Null, "outage"),
     ] {
         let quota =
             live("ResourceQuota", "quota", &json!({"hard": {"memory": hard}}), &json!({"used": {"memory": used}}));
@@ -116,7 +116,7 @@ fn quotas_and_limit_ranges_must_admit_the_new_pods() {
     let range =
         live("LimitRange", "range", &json!({"limits": [{"type": "Container", "max": {"memory": "6Gi"}}]}), &json!({}));
     let old = with_objects(&[range]);
-    assert_eq!(["6Gi", "7Gi"].map(|limit| plan(&old, &edited("4Gi", limit))), ["restart", "stop"]);
+    assert_eq!(["6Gi", "7Gi"].map(|limit| plan(&old, &edited("4Gi", limit))), ["restart", "outage"]);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_setting_is_harmless_only_for_checked_values() {
     ] {
         assert_eq!(plan("{}", &format!("broker: {{{broker}}}")), expected, "{broker}");
     }
-    assert_eq!(plan(CLUSTER, &with_key("deleteWhen=04,16")), "stop");
+    assert_eq!(plan(CLUSTER, &with_key("deleteWhen=04,16")), "outage");
     let fifo = "topics: [{name: orders, type: fifo}]\n";
     assert_eq!(plan(fifo, &format!("{fifo}broker: {{groups: 2}}")), "clients");
 }

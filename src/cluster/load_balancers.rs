@@ -26,7 +26,8 @@ impl Cluster {
     /// Returns the annotations for all load balancers, overridden by those for this Service.
     pub(crate) fn load_balancer_annotations(&self, service: &str) -> StringMap {
         let mut annotations = self.external.load_balancer.annotations.clone();
-        annotations.extend(self.external.load_balancer.services.get(service).map_or_default(|own| own.annotations.clone()));
+        annotations
+            .extend(self.external.load_balancer.services.get(service).map_or_default(|own| own.annotations.clone()));
         annotations
     }
 }

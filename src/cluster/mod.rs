@@ -53,8 +53,9 @@ use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
 use crate::values::{
-    Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Agent, AllowedClient, Gateway, IpFamilyPolicy, ProxyIngress, Rebuild, Traffic, Values, Dashboard, DnsStrategy, Mode, OnConfigChange,
-    Persistence, PodMonitor, ServiceType, StringMap, Tls, Topic, Workload,
+    Acknowledge, Acl, Agent, Alerts, AllowedClient, AntiAffinity, ConsumerGroup, Dashboard, DnsStrategy, Gateway,
+    IpFamilyPolicy, Mode, OnConfigChange, Persistence, PodMonitor, ProxyIngress, Rebuild, ServiceType, StringMap, Tls,
+    Topic, Traffic, Values, Workload,
 };
 use crate::yaml::Node;
 

@@ -47,10 +47,7 @@ impl Console {
             annotations: &ingress.annotations,
             route: Route::Ingress { class_name: &ingress.class_name, tls_secret: &ingress.tls_secret },
         });
-        ingress
-            .into_iter()
-            .chain(self.gateway.as_ref().map(Publication::at_gateway))
-            .collect()
+        ingress.into_iter().chain(self.gateway.as_ref().map(Publication::at_gateway)).collect()
     }
 }
 

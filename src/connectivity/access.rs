@@ -56,7 +56,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let has_assigned_port =
         |server| topology.external_route(server, Listener::Main).is_some_and(|route| route.port.is_none());
     let access = Access {
-        road: ModelSource::Manifests,
+        source: ModelSource::Manifests,
         cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
         // Manifests contain neither the DNS strategy nor node addresses, so these two fields are placeholders.
         dns_strategy: fact_without_location("dns.strategy", DnsStrategy::ByCommand),

@@ -29,7 +29,7 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     }
     add_load_balancers(services.iter_mut().filter(|endpoint| endpoint.is_grpc()), &patched.services);
     Access {
-        road: declared.road,
+        source: declared.source,
         release: declared.release,
         cluster_name: patched.cluster_name,
         cluster_domain: declared.cluster_domain,

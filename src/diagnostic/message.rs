@@ -8,6 +8,7 @@ use std::ops::Deref;
 
 use serde::{Serialize, Serializer};
 
+use super::Edit;
 use crate::diagnostic::redact::{TextKind, hide, hide_in_quotes};
 
 /// A formatted English message that keeps its template and arguments, so that it can be translated later.
@@ -26,6 +27,8 @@ pub(crate) enum MessageArg {
     Text(String),
     /// A nested message.
     Sentence(Message),
+    /// A fix for the values.
+    Edit(Edit),
 }
 
 /// The template of "did you mean" messages. `is_suggestion` compares a message's template with this constant.
@@ -44,7 +47,7 @@ impl Message {
             {
                 *text = hide(text, TextKind::Value);
             }
-            english += argument.english();
+            english += &argument.english();
         });
         // A secret can span two arguments: the key is in one and the value in the next. So mask the whole text too. If
         // that finds a secret, drop the template and arguments, so that translation cannot leak the secret.
@@ -54,6 +57,11 @@ impl Message {
         } else {
             masked.into()
         }
+    }
+
+    /// Wraps text that was assembled or translated from messages, whose secrets are masked already.
+    pub(crate) fn verbatim(text: String) -> Self {
+        Self { english: text.into(), template: None, args: Box::default() }
     }
 
     /// Returns the "did you mean" message for a misspelt name.
@@ -79,7 +87,12 @@ impl Message {
                 subject = index.and_then(|index| self.args.get(index));
             }
         });
-        subject.map_or(self.template(), MessageArg::english)
+        match subject {
+            Some(MessageArg::Text(text)) => text,
+            Some(MessageArg::Sentence(message)) => message,
+            Some(MessageArg::Edit(edit)) => &edit.field,
+            None => self.template(),
+        }
     }
 
     /// Returns the formatted English text.
@@ -94,10 +107,11 @@ impl Message {
 }
 
 impl MessageArg {
-    fn english(&self) -> &str {
+    pub(crate) fn english(&self) -> Cow<'_, str> {
         match self {
-            Self::Text(text) => text,
-            Self::Sentence(message) => message,
+            Self::Text(text) => text.into(),
+            Self::Sentence(message) => message.as_str().into(),
+            Self::Edit(edit) => edit.to_string().into(),
         }
     }
 }
@@ -130,7 +144,7 @@ impl Serialize for Message {
 
 impl From<String> for Message {
     fn from(text: String) -> Self {
-        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default() }
+        Self::verbatim(hide_in_quotes(&text))
     }
 }
 
@@ -160,12 +174,12 @@ impl From<&Self> for Message {
 }
 
 /// Wraps an argument of `msg!`, so that method resolution picks the conversion by type (autoref specialization). A
-/// `Message` stays a nested message. Every other type is formatted with `Display`.
+/// `Message` or an `Edit` keeps its type. Every other type is formatted with `Display`.
 pub(crate) struct ArgWrapper<T>(pub T);
 
-/// Converts a `msg!` argument that is itself a `Message`.
+/// Converts a `msg!` argument that is a `Message` or an `Edit`.
 pub(crate) trait MessageToArg {
-    /// Returns the argument that fills one `{}` placeholder (a "gap"), as a nested message.
+    /// Returns the argument that fills one `{}` placeholder (a "gap").
     fn gap(&self) -> MessageArg;
 }
 
@@ -184,6 +198,12 @@ impl MessageToArg for ArgWrapper<&Message> {
 impl MessageToArg for ArgWrapper<&&Message> {
     fn gap(&self) -> MessageArg {
         MessageArg::Sentence((*self.0).clone())
+    }
+}
+
+impl MessageToArg for ArgWrapper<&Edit> {
+    fn gap(&self) -> MessageArg {
+        MessageArg::Edit(self.0.clone())
     }
 }
 

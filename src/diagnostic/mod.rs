@@ -44,7 +44,7 @@ pub struct Label {
     /// The source range that the label points at.
     pub location: Location,
     /// A short description of that range.
-    pub text: String,
+    pub text: Message,
 }
 
 /// An error, warning or info about the input.
@@ -55,7 +55,7 @@ pub struct Diagnostic {
     /// The severity.
     pub severity: Severity,
     /// One statement in the present tense. It starts in lower case, has no final period, and puts names in backticks.
-    pub message: String,
+    pub message: Message,
     /// The primary location; `None` if the cause is not in the input.
     pub location: Option<Location>,
     /// The field path, in the API server's notation: `spec.template.spec.containers[0].image`.
@@ -63,32 +63,27 @@ pub struct Diagnostic {
     /// Secondary locations.
     pub labels: Vec<Label>,
     /// Background information, one sentence per note.
-    pub notes: Vec<String>,
+    pub notes: Vec<Message>,
     /// How to fix the problem: one imperative sentence, or a "did you mean" suggestion.
-    pub help: Option<String>,
+    pub help: Option<Message>,
     /// True if the source lines at this diagnostic's locations may contain a secret. Output formats must not print
     /// them.
     pub secret: bool,
-    /// The translatable form (template and arguments) of `message`, `labels`, `notes` and `help`.
-    pub said: Vec<Message>,
 }
 
 impl Diagnostic {
     /// Creates a diagnostic without location, notes or help.
     pub(crate) fn new(severity: Severity, code: Code, message: impl Into<Message>) -> Self {
-        let message = message.into();
         Self {
             code,
             severity,
-            message: message.to_string(),
+            message: message.into(),
             location: None,
             path: None,
             labels: Vec::new(),
             notes: Vec::new(),
             help: None,
             secret: false,
-            // Keep the message's template and arguments for translation.
-            said: vec![message],
         }
     }
 
@@ -125,8 +120,7 @@ impl Diagnostic {
     #[must_use]
     pub(crate) fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Message>) -> Self {
         if let Some(location) = location.into() {
-            let text = self.record_for_translation(text);
-            self.labels.push(Label { location, text });
+            self.labels.push(Label { location, text: text.into() });
         }
         self
     }
@@ -134,31 +128,28 @@ impl Diagnostic {
     /// Adds a note.
     #[must_use]
     pub(crate) fn note(mut self, note: impl Into<Message>) -> Self {
-        let note = self.record_for_translation(note);
-        self.notes.push(note);
+        self.notes.push(note.into());
         self
     }
 
     /// Sets the help text.
     #[must_use]
     pub(crate) fn help(mut self, help: impl Into<Message>) -> Self {
-        self.help = Some(self.record_for_translation(help));
+        self.help = Some(help.into());
         self
     }
 
     /// Replaces the message.
     #[must_use]
     pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
-        self.message = self.record_for_translation(message);
+        self.message = message.into();
         self
     }
 
-    /// Stores the message in `said` for later translation, and returns its English text.
-    fn record_for_translation(&mut self, message: impl Into<Message>) -> String {
-        let message = message.into();
-        let english = message.to_string();
-        self.said.push(message);
-        english
+    /// Returns the message, the labels, the notes and the help.
+    pub fn texts(&self) -> impl Iterator<Item = &Message> {
+        let labels = self.labels.iter().map(|label| &label.text);
+        [&self.message].into_iter().chain(labels).chain(&self.notes).chain(&self.help)
     }
 
     /// Prevents all output formats from printing the source lines of this diagnostic.

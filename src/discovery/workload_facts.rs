@@ -52,13 +52,9 @@ impl WorkloadFacts {
 /// Returns true for `rmq`'s coordinator sidecar with no feature disabled.
 fn is_coordinator(container: Container<'_>) -> bool {
     let words = container.command_line().filter_map(Node::as_str);
-    match agent::arguments(words.clone()) {
-        Some(mut arguments) => {
-            arguments.next() == Some("watch") && arguments.all(|argument| agent::disabled_tasks(argument).is_empty())
-        }
-        // Earlier `rmq` releases ran the coordinator from this script.
-        None => words.eq(["bash", "/etc/rocketmq/coordinator.sh", "watch", ""]),
-    }
+    agent::arguments(words).is_some_and(|mut arguments| {
+        arguments.next() == Some("watch") && arguments.all(|argument| agent::disabled_tasks(argument).is_empty())
+    })
 }
 
 impl Inventory {

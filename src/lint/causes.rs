@@ -12,7 +12,7 @@ pub(crate) fn root_causes(findings: &Diagnostics) -> Diagnostics {
     let mut filter = RootCauseFilter::new(findings.iter().map(|finding| (finding.code, finding.location)));
     findings
         .iter()
-        .filter(|finding| filter.accepts(finding.code, finding.location, finding.said.first()))
+        .filter(|finding| filter.accepts(finding.code, finding.location, Some(&finding.message)))
         .cloned()
         .collect()
 }
@@ -20,7 +20,7 @@ pub(crate) fn root_causes(findings: &Diagnostics) -> Diagnostics {
 /// Returns true for a finding about the addresses that clients connect to.
 pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
     CLIENT_ADDRESS_CODES.contains(&finding.code)
-        || (finding.code == config_line::CODE && finding.said.first().map(Message::subject) == Some("brokerIP1"))
+        || (finding.code == config_line::CODE && finding.message.subject() == "brokerIP1")
 }
 
 /// Accepts a finding unless it is a duplicate, or only a consequence of another finding.

@@ -1,46 +1,11 @@
 //! Named sets of rule codes, for callers that treat several rules alike.
 
 use super::rules;
-use crate::diagnostic::{Code, code};
+use crate::diagnostic::Code;
 
 /// Manifest rules that report a way to lose acknowledged messages.
 pub(crate) const MESSAGE_LOSS_CODES: [Code; 3] =
     [rules::sync_waits_for_nobody::CODE, rules::unclean_master::CODE, rules::store_shared::CODE];
-
-/// The warnings about lost messages or open access, which fail `rmq lint --production`.
-pub(super) const PRODUCTION_BLOCKERS: [Code; 31] = [
-    code::PATCH_REMOVES_JAR,
-    rules::dledger_message_loss::CODE,
-    rules::shared_node::CODE,
-    rules::unmet_dependency::CODE,
-    rules::server_in_mesh::CODE,
-    rules::copies_missing::CODE,
-    rules::version_unfit::CODE,
-    rules::unproven_broker_key::CODE,
-    rules::sync_waits_for_nobody::CODE,
-    rules::unclean_master::CODE,
-    rules::agent_blocked::CODE,
-    rules::agent_disabled::CODE,
-    rules::storage_ephemeral::CODE,
-    rules::host_path::CODE,
-    rules::store_too_small::CODE,
-    rules::store_shared::CODE,
-    rules::timer_message_loss::CODE,
-    rules::retention_exceeds_volume::CODE,
-    rules::large_deletion_batch::CODE,
-    rules::console_without_login::CODE,
-    rules::console_without_tls::CODE,
-    rules::password_in_config::CODE,
-    rules::acl_without_effect::CODE,
-    rules::accounts_not_kept::CODE,
-    rules::copies_open::CODE,
-    rules::default_login::CODE,
-    rules::vulnerable_version::CODE,
-    rules::controller_port_open::CODE,
-    rules::open_load_balancer::CODE,
-    rules::acl_incomplete::CODE,
-    rules::client_list_ineffective::CODE,
-];
 
 /// Rules whose errors prevent every client from finding a broker.
 pub(crate) const BROKER_UNREACHABLE_CODES: [Code; 2] =

@@ -30,9 +30,7 @@ pub struct LintReport {
     /// The checked count: the number of values files, config files and RocketMQ components that were linted.
     pub seen: usize,
     /// The unchecked objects: those whose config keys could not be checked, each with the reason.
-    pub(crate) unseen: Vec<String>,
-    /// The unchecked objects of `unseen`, as translatable messages.
-    pub unseen_said: Vec<Message>,
+    pub unseen: Vec<Message>,
     /// The skipped files, such as unrendered Helm templates, each with the reason.
     pub left: Vec<(SourceId, SkippedFile)>,
     /// True if there are duplicates: two files define the same workload, so they are not meant to be deployed together.
@@ -104,10 +102,10 @@ pub(crate) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     result.findings.extend(overridden.iter().map(lint::duplicate_workload_finding).collect());
     let LoadedInput { inventory, documents, trees, config_files, .. } = &*loaded;
     result.has_twins = has_workload_in_several_files(inventory);
-    // `seen` counts what was checked. `unseen` and `unseen_said` list what could not be checked, as text and messages.
+    // `seen` counts what was checked. `unseen` and `unseen` list what could not be checked, as text and messages.
     for unclassified in inventory.unsure.iter().filter(|container| result.seen == 0 || container.may_be_server()) {
         let reason = msg!("cannot determine what container `{}` runs", unclassified.container);
-        result.unseen_said.push(msg!("{}: {}", unclassified.identity, reason));
+        result.unseen.push(msg!("{}: {}", unclassified.identity, reason));
     }
     result.findings.extend(lint::check_model(&Model::from_manifests(inventory, sources)));
     let checked = lint::check_manifests(inventory, sources, trees, config_files);
@@ -116,8 +114,7 @@ pub(crate) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let claims = port_claims::collect_port_claims(sources, inventory, documents, trees);
     result.findings.extend(port_clashes::report_clashes(inventory, &claims, &result.findings));
     result.seen += checked.unmounted;
-    result.unseen_said.extend(checked.unseen);
-    result.unseen = result.unseen_said.iter().map(Message::to_string).collect();
+    result.unseen.extend(checked.unseen);
     result.findings = lint::root_causes(&result.findings);
     result.findings.sort();
     result
@@ -181,7 +178,7 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
     let findings = values::lint_values(sources, Input::File(file), only_tree);
     let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_rmq_specific_key);
-    let suggests_correction = |finding: &Diagnostic| finding.said.iter().any(Message::is_suggestion);
+    let suggests_correction = |finding: &Diagnostic| finding.texts().any(Message::is_suggestion);
     let is_unrelated_key = |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !suggests_correction(finding);
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
         result.left.push((file, SkippedFile::ChartValues));
@@ -192,7 +189,7 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
 }
 
 /// Checks the objects of one document. Findings about `apiVersion` and `kind` go to `type_errors`, not `result`.
-/// In `result`, `seen` counts the checked objects, and `unseen_said` lists those that cannot be checked.
+/// In `result`, `seen` counts the checked objects, and `unseen` lists those that cannot be checked.
 fn check_document(
     sources: &Sources,
     document: &Document<'_>,
@@ -204,7 +201,7 @@ fn check_document(
         type_errors.extend(lint::check_missing_api_version(&object).into_iter().collect());
         type_errors.extend(rules::object_refused::check_kind_spelling(&object).into_iter().collect());
         if object.identity.group() == KUBEBLOCKS_API_GROUP && document.content().contains("rocketmq") {
-            result.unseen_said.push(msg!("{}: {}", object.identity, msg!("its Pods are created by KubeBlocks")));
+            result.unseen.push(msg!("{}: {}", object.identity, msg!("its Pods are created by KubeBlocks")));
         }
         match resource::classify(&object) {
             Ok(Some(RmqResource::Cluster)) => {

@@ -62,7 +62,7 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         };
         // All broker groups are rendered from the same values, so each finding is reported only once.
         if let Some(origin) = origin
-            && added.insert((key.code, origin.location, finding.said.first().map(Message::template)))
+            && added.insert((key.code, origin.location, finding.message.template()))
         {
             findings.push(move_to_origin(finding, origin, object));
         }
@@ -121,7 +121,7 @@ impl RenderedFindings {
 
     fn key(&self, finding: &Diagnostic) -> FindingKey {
         let object = finding.location.map(|location| self.yaml.object_at(location));
-        FindingKey { code: finding.code.number, message: finding.message.clone(), object }
+        FindingKey { code: finding.code.number, message: finding.message.to_string(), object }
     }
 
     fn keys(&self) -> BTreeSet<FindingKey> {

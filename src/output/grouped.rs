@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::positions::Positions;
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message};
 use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
 
@@ -67,11 +67,11 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
         for other in remaining.by_ref().take(group.others.len().min(MAX_LISTED_LOCATIONS)) {
             let (file, position) = positions.get(other.location)?;
             let location = format!("{file}:{}:{}", position.line, position.column);
-            combined.notes.push(also_at_note(&location, other, first, language));
+            combined.notes.push(Message::verbatim(also_at_note(&location, other, first, language)));
         }
         let omitted = group.others.len().saturating_sub(MAX_LISTED_LOCATIONS);
         if omitted > 0 {
-            combined.notes.push(MORE_LOCATIONS.format(language, &[&omitted.to_string()]));
+            combined.notes.push(Message::verbatim(MORE_LOCATIONS.format(language, &[&omitted.to_string()])));
         }
         Some(combined)
     };
@@ -82,7 +82,7 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
 fn also_at_note(location: &str, other: &Diagnostic, first: &Diagnostic, language: Language) -> String {
     let distinct_notes = other.notes.iter().filter(|note| !first.notes.contains(note));
     let distinct_help = if other.help == first.help { None } else { other.help.as_ref() };
-    let details: Vec<&str> = distinct_notes.chain(distinct_help).map(String::as_str).collect();
+    let details: Vec<&str> = distinct_notes.chain(distinct_help).map(Message::as_str).collect();
     let template = if details.is_empty() { ALSO_AT } else { ALSO_AT_WITH_DETAILS };
     template.format(language, &[location, &details.join(Localized("; ", "；").text(language))])
 }

@@ -1,5 +1,7 @@
 //! Formats diagnostics as JSON. The command line, the web UI and editors use the same fields.
 
+use std::borrow::Cow;
+
 use serde::Serialize;
 
 use super::positions::Positions;
@@ -26,13 +28,13 @@ pub struct Finding<'a> {
     /// Secondary locations.
     pub(crate) labels: Vec<Note<'a>>,
     /// Additional explanations, printed as `note:` lines in the text format.
-    pub(crate) notes: &'a [String],
+    pub(crate) notes: &'a [Message],
     /// How to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) help: Option<&'a str>,
     /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) edit: Option<Edit<'a>>,
+    pub(crate) edit: Option<&'a Edit>,
     /// The message, notes and help, each split into a template and its arguments so that front ends can translate it.
     /// Texts without arguments are omitted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -53,7 +55,7 @@ struct MessageEntry<'a> {
 #[serde(untagged)]
 enum ArgEntry<'a> {
     /// A name, a number or user input.
-    Text(&'a str),
+    Text(Cow<'a, str>),
     /// A nested message that has arguments of its own.
     Sentence(MessageEntry<'a>),
 }
@@ -105,7 +107,6 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
 }
 
 fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
-    let translatable_messages = diagnostic.said.iter();
     Finding {
         code: diagnostic.code.to_string(),
         name: diagnostic.code.name,
@@ -117,7 +118,7 @@ fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Find
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
-        sentences: translatable_messages.filter(|message| !message.args().is_empty()).map(message_entry).collect(),
+        sentences: diagnostic.texts().filter(|message| !message.args().is_empty()).map(message_entry).collect(),
     }
 }
 
@@ -129,9 +130,8 @@ fn message_entry(message: &Message) -> MessageEntry<'_> {
 /// Converts a message argument to its JSON form. A nested message (`Sentence`) without arguments becomes plain text.
 fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {
     match arg {
-        MessageArg::Text(text) => ArgEntry::Text(text),
-        MessageArg::Sentence(inner) if inner.args().is_empty() => ArgEntry::Text(inner),
-        MessageArg::Sentence(inner) => ArgEntry::Sentence(message_entry(inner)),
+        MessageArg::Sentence(inner) if !inner.args().is_empty() => ArgEntry::Sentence(message_entry(inner)),
+        _ => ArgEntry::Text(arg.english()),
     }
 }
 

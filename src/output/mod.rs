@@ -6,8 +6,6 @@
 //! `diagnostic::redact` detects appear only in manifests.
 
 pub mod addresses;
-#[cfg(feature = "chinese")]
-pub mod assessment;
 pub mod chart;
 pub mod concise;
 pub mod diagram;
@@ -30,6 +28,8 @@ pub(crate) mod helm_findings;
 pub mod images;
 pub mod json;
 pub mod manifest;
+#[cfg(feature = "chinese")]
+pub mod plan;
 mod positions;
 pub mod reach;
 pub mod report;
@@ -47,7 +47,7 @@ pub(crate) use escape::one_line;
 
 #[cfg(feature = "cli")]
 fn message_and_help(diagnostic: &crate::diagnostic::Diagnostic) -> Vec<&str> {
-    std::iter::once(&diagnostic.message).chain(&diagnostic.help).map(String::as_str).collect()
+    std::iter::once(&diagnostic.message).chain(&diagnostic.help).map(crate::diagnostic::Message::as_str).collect()
 }
 
 string_enum! {

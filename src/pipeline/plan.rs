@@ -5,7 +5,7 @@ use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
 use crate::k8s::documents;
-use crate::plan::{self, Assessment, Side, Traffic};
+use crate::plan::{self, Plan, Side, Traffic};
 use crate::post_render::Config;
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};
@@ -25,7 +25,7 @@ use crate::yaml::{FieldPath, Node};
 /// let assessment = pipeline::assess(&sources, &old, &new, &RequestedRelease::default()).value.unwrap();
 /// assert!(assessment.restarts.iter().any(|workload| workload.contains("rocketmq-broker")));
 /// ```
-pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Assessment> {
+pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
     compare(sources, old, new, release).into()
 }
 
@@ -36,7 +36,7 @@ enum ManifestSource {
 }
 
 /// Converts both inputs to manifests, and assesses the change. Fails unless they share a RocketMQ workload.
-fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
+fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Plan, Diagnostics> {
     let old_file = manifest_file(sources, old)?;
     let new_file = manifest_file(sources, new)?;
     // When comparing values with manifests, default to the release name and namespace found in the manifests.

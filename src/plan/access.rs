@@ -50,7 +50,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
 fn declarations(side: &Side<'_>) -> BTreeMap<String, Declaration> {
     let mut by_release: BTreeMap<String, Declaration> = BTreeMap::new();
     for object in side.objects.iter().filter(|object| object.identity.kind == "ConfigMap") {
-        if !object.json.contains("\"users") {
+        if !object.mentions("\"users") {
             continue;
         }
         let value = object.value();
@@ -175,7 +175,7 @@ fn mode_verdicts(old: SyncMode, declared: &DeclaredUsers) -> Vec<Verdict> {
     }
     if new < old.min(SyncMode::Managed) {
         let message = msg!("From now on, some revocations in the values do not take effect");
-        verdicts.push(harmful(Severity::Behind, message));
+        verdicts.push(harmful(Severity::Orphaned, message));
     }
     verdicts
 }
@@ -183,7 +183,7 @@ fn mode_verdicts(old: SyncMode, declared: &DeclaredUsers) -> Vec<Verdict> {
 /// A revocation without effect ranks with removed access control, so that it fails the documented CI gate.
 pub(super) fn ineffective_revocation(message: Message) -> Verdict {
     let help = msg!("Remove `acl.sync`, or make the same change with `mqadmin`");
-    Effect::new(Severity::Stop, message).help(help).into()
+    Effect::new(Severity::Outage, message).help(help).into()
 }
 
 /// `managed` deletes only the users that it has marked, which an earlier sync may not have done.
@@ -195,7 +195,7 @@ pub(super) fn removed_verdict(modes: [SyncMode; 2]) -> Verdict {
         [_, SyncMode::Managed] => {
             let message = msg!("ACL users can keep their access if you remove them while `acl.sync` changes");
             let help = msg!("Remove them in a later change, or delete them with `mqadmin`");
-            Effect::new(Severity::Stop, message).help(help).into()
+            Effect::new(Severity::Outage, message).help(help).into()
         }
         _ => ineffective_revocation(msg!("Removed ACL users keep their access: this `acl.sync` deletes no user")),
     }
@@ -210,10 +210,10 @@ fn narrowed_verdict(is_followed: bool) -> Verdict {
 
 fn widened_verdict(is_followed: bool) -> Verdict {
     if is_followed {
-        return harmful(Severity::Small, msg!("These ACL users gain access"));
+        return harmful(Severity::Minor, msg!("These ACL users gain access"));
     }
     let message = msg!("Added ACL rules do not take effect: `acl.sync: create` updates no user");
-    Effect::new(Severity::Behind, message)
+    Effect::new(Severity::Orphaned, message)
         .help(msg!("Remove `acl.sync`, or make the same change with `mqadmin`"))
         .into()
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use super::agent::containers;
 use super::collector::EffectCollector;
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
@@ -30,7 +31,7 @@ pub(super) fn is_declared(side: &Side<'_>) -> bool {
 pub(super) fn assess_removed() -> Verdict {
     let message = msg!("The ACL sync enforces the old users until you delete its Deployment");
     let help = msg!("Helm deletes removed objects, as do Argo CD and Flux with pruning; `kubectl apply` does not");
-    Effect::new(Severity::Behind, message).help(help).into()
+    Effect::new(Severity::Orphaned, message).help(help).into()
 }
 
 /// Records a verdict on each changed field. A change of the Pod is harmless only if it follows from the brokers or from
@@ -39,7 +40,7 @@ pub(super) fn record_changes(pair: &ObjectPair<'_>, changes: &[Change<'_>], coll
     let (old_brokers, new_brokers) = (brokers(&pair.old), brokers(&pair.new));
     let lists_brokers = lists_every_broker(&pair.new, &new_brokers);
     let mounts_passwords = mounts_every_password(&pair.new);
-    let label = pair.new.object.label();
+    let (label, pod_spec) = (pair.new.object.label(), pair.new.value.pod_spec());
     for change in changes {
         let verdict = match change.path().as_slice() {
             ["data", SYNC_FILE] => reported_elsewhere_if(declared(change.old).and(declared(change.new)).is_some()),
@@ -48,14 +49,20 @@ pub(super) fn record_changes(pair: &ObjectPair<'_>, changes: &[Change<'_>], coll
                 ["containers", _, "env", "BROKERS", ..] => lists_brokers,
                 // The sync continues if it cannot open its metrics port.
                 ["containers", _, "env", METRICS_PORT_VARIABLE, ..] => true,
-                ["containers", _, "ports", ..] => !pair.new.value.pod_spec().to_string().contains("\"hostPort\""),
+                ["containers", _, "ports", ..] => {
+                    let mut ports = containers(pod_spec).flat_map(|container| container.items("ports"));
+                    ports.all(|port| port.at("hostPort").is_null())
+                }
                 ["volumes", "passwords", ..] => mounts_passwords,
                 // In a mode without replicas, the brokers of earlier builds did not mount the agent.
                 ["volumes", naming::AGENT_VOLUME, "configMap", "name"] if !mounts_agent(&old_brokers) => {
                     is_as_in_brokers(&new_brokers, path, change.new)
                 }
                 // The sync connects to the brokers' Service names.
-                ["hostAliases", ..] => !pair.new.value.pod_spec().at("hostAliases").to_string().contains(".svc"),
+                ["hostAliases", ..] => {
+                    let names = pod_spec.items("hostAliases").iter().flat_map(|alias| alias.items("hostnames"));
+                    names.filter_map(Value::as_str).all(|name| !name.contains(".svc"))
+                }
                 _ => {
                     is_as_in_brokers(&old_brokers, path, change.old) && is_as_in_brokers(&new_brokers, path, change.new)
                 }

@@ -1,4 +1,4 @@
-//! Assesses changes to `rmq`'s Java agent: a changed ConfigMap, a new JAR, or a switch from the legacy shell scripts.
+//! Assesses changes to `rmq`'s Java agent: a changed ConfigMap, a new JAR or its options.
 
 use std::collections::BTreeSet;
 
@@ -12,22 +12,12 @@ use super::side::label;
 use super::verdict::{Verdict, harmful, unknown};
 use super::{Effect, Severity};
 use crate::cluster::naming::{
-    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, CONFIG_MAP_ACL_SUFFIX,
-    CONFIG_MAP_V2_SUFFIX, IMAGE_CHECK_CONTAINER, SEPARATE_JAR_ANNOTATION,
+    ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, IMAGE_CHECK_CONTAINER,
+    SEPARATE_JAR_ANNOTATION,
 };
 use crate::cluster::{Role, scripts};
 use crate::diagnostic::msg;
 use crate::discovery::{Image, agent};
-use crate::k8s::digest;
-
-const REPLACES_SCRIPTS_REASON: &str = "the Java agent replaces these scripts";
-
-/// The shell scripts that earlier `rmq` releases shipped in ConfigMaps, and that the Java agent replaces.
-const LEGACY_SCRIPT_NAMES: [&str; 6] =
-    ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
-
-/// The digest of the script in the `join` init container, as of the last `rmq` release without the agent.
-const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
 /// Returns true for the immutable ConfigMap that holds the JAR of `rmq`'s Java agent or ACL provider.
 pub(super) fn is_agent_config_map(object: &Value) -> bool {
@@ -37,24 +27,15 @@ pub(super) fn is_agent_config_map(object: &Value) -> bool {
         && [AGENT_JAR, ACL_PROVIDER_JAR].iter().any(|jar| object.at("binaryData").field(jar).is_string())
 }
 
-/// Assesses a legacy script that is removed by an upgrade to the agent, or restored by a rollback.
-/// Returns `None` for any other file.
+/// Assesses the script that forwards to `probe.sh`, which `agent.enabled` adds or removes; `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
-    if pair.is_rendered_by_rmq() && ["broker.sh", "proxy.sh"].contains(&file) {
-        // `agent.enabled` adds or removes the script that forwards to `probe.sh`.
-        let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("data").field(file).as_str());
-        let is_wrapper = old.xor(new).is_some_and(|text| text.starts_with(&format!("exec bash {AGENT_DIR}")));
-        let path = format!("/etc/rocketmq/{file}");
-        if is_wrapper && !pair.new.side.objects.iter().any(|object| object.json.contains(&path)) {
-            return Some(Verdict::Harmless("no Pod runs this script"));
-        }
+    if !pair.is_rendered_by_rmq() || !["broker.sh", "proxy.sh"].contains(&file) {
+        return None;
     }
-    // The name suffix distinguishes the ConfigMaps that go with the agent from those with the legacy scripts.
-    let [old_has_suffix, new_has_suffix] = [&pair.old, &pair.new].map(|resource| {
-        resource.object.identity.name.trim_end_matches(CONFIG_MAP_ACL_SUFFIX).ends_with(CONFIG_MAP_V2_SUFFIX)
-    });
-    (pair.is_rendered_by_rmq() && old_has_suffix != new_has_suffix && LEGACY_SCRIPT_NAMES.contains(&file))
-        .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
+    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("data").field(file).as_str());
+    let is_wrapper = old.xor(new).is_some_and(|text| text.starts_with(&format!("exec bash {AGENT_DIR}")));
+    (is_wrapper && !pair.new.side.mentions(&format!("/etc/rocketmq/{file}")))
+        .then_some(Verdict::Harmless("no Pod runs this script"))
 }
 
 /// Assesses a changed field in the Pod spec of a server; `None` if the change is not about `rmq`'s Java agent.
@@ -66,7 +47,6 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         return Some(verdict);
     }
 
-    let uses_agent = |resource: &ObjectVersion<'_>| resource.value.pod_spec().to_string().contains(AGENT_DIR);
     let is_agent_toggled = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
         ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_agent_toggled() => {
@@ -84,11 +64,9 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
                 resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name)
             });
             let containers = [old?, new?];
-            let is_script_migration = || replaces_script(containers, name, rest, change) && is_agent_toggled();
             assess_loaded_agent(containers, rest, change)
                 .or_else(|| assess_main_class(pair, containers, rest))
                 .or_else(|| assess_option(pair, rest, change))
-                .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
         _ => None,
     }
@@ -150,7 +128,7 @@ fn assess_image_check(pair: &ObjectPair<'_>) -> Option<Verdict> {
         return None;
     }
 
-    let stop = |message| harmful(Severity::Stop, message);
+    let stop = |message| harmful(Severity::Outage, message);
     Some(match new.agent_version() {
         Some(version) if version == needed => Verdict::Harmless("the image tag names this build of the agent"),
         Some(version) => stop(msg!(
@@ -211,7 +189,7 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
     let prefixes = [AGENT_VOLUME, ACL_PROVIDER_VOLUME];
     let mut missing = BTreeSet::new();
     for object in &comparison.new.objects {
-        if object.identity.kind == "ConfigMap" || !prefixes.iter().any(|prefix| object.json.contains(prefix)) {
+        if object.identity.kind == "ConfigMap" || !prefixes.iter().any(|prefix| object.mentions(prefix)) {
             continue;
         }
         let value = object.value();
@@ -232,7 +210,7 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
         collector.other_differences += 1;
         let message =
             msg!("New Pods cannot start without this ConfigMap: apply the output of `rmq render --only agent` first");
-        collector.record(&object, String::new(), harmful(Severity::Stop, message));
+        collector.record(&object, String::new(), harmful(Severity::Outage, message));
     }
 }
 
@@ -277,7 +255,7 @@ fn assess_main_class(pair: &ObjectPair<'_>, containers: [&Value; 2], path: &[&st
         }
         let message = msg!("From now on, name servers reject writes to their KV config, which a restart would erase");
         let help = msg!("If you use it, as RocketMQ MQTT does, set `namesrv.persistence.enabled: true`");
-        return Some(Effect::new(Severity::Behind, message).help(help).into());
+        return Some(Effect::new(Severity::Orphaned, message).help(help).into());
     }
     (old.strip_prefix(&[AGENT_MAIN_CLASS]) == Some(&new)).then_some(Verdict::Covered)
 }
@@ -304,7 +282,7 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
             Some(if old != old_base && new == new_base {
                 let message =
                     msg!("Forwarding ends: in later restarts, clients with default settings fail for up to 30 s");
-                harmful(Severity::Behind, message)
+                harmful(Severity::Orphaned, message)
             } else {
                 Verdict::Covered
             })
@@ -321,60 +299,20 @@ fn has_election(resource: &ObjectVersion<'_>) -> bool {
     })
 }
 
-/// Returns true if a change in the container `name` only replaces a script with the agent, or the reverse.
-/// `containers` is `[old, new]`, and `path` is relative to the container.
-fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &Change<'_>) -> bool {
-    match path {
-        ["volumeMounts", directory] => directory.starts_with(AGENT_DIR),
-        ["args", option] if *option == "--copy-offsets" || agent::jvm_option(option).is_some() => true,
-        [.., "exec", "command"] => {
-            probe_check_name(change.old).is_some() && probe_check_name(change.old) == probe_check_name(change.new)
-        }
-        // The second word of `command` is the script: the agent's `run.sh`, or a legacy script file or inline script.
-        ["command", "1"] => change.values().iter().flatten().all(|script| {
-            agent::mounted_file_name(script) == Some("run.sh")
-                || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
-        }),
-        // The first argument of the `join` init container is the agent's subcommand, or the legacy script's text.
-        ["args", "0"] if name == "join" => {
-            let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
-            change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
-        }
-        // Earlier releases started the proxy's JVM from a script. Removing the script shifts every positional argument.
-        ["args"] | ["args" | "command", _] if name == "proxy" => {
-            let [old_arguments, new_arguments] = containers.map(proxy_arguments_without_script);
-            let is_positional = path.get(1).is_none_or(|key| key.parse::<usize>().is_ok());
-            is_positional && old_arguments == new_arguments
-        }
-        _ => false,
-    }
-}
-
-/// Returns the positional arguments of a proxy container, without the leading call of the legacy start script.
-fn proxy_arguments_without_script(container: &Value) -> Vec<&str> {
-    let arguments: Vec<&str> =
-        ["command", "args"].into_iter().flat_map(|list| positional_arguments(container.items(list))).collect();
-    arguments.strip_prefix(&["bash", "/etc/rocketmq/proxy.sh", "start"]).unwrap_or(&arguments).to_vec()
-}
-
 /// Returns the `command` of a container, followed by its `args`.
 pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
     container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
 }
 
-/// Returns the name of the `probe.sh` check that a probe or hook runs, such as `live`.
-/// A legacy command yields the name of the equivalent check.
-fn probe_check_name(command: &Value) -> Option<&str> {
-    let args: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
-    match args.as_slice() {
-        ["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"] => Some("live"),
-        ["bash", script, check]
-            if ["/etc/rocketmq/broker.sh", "/etc/rocketmq/proxy.sh"].contains(script)
-                || agent::mounted_file_name(script) == Some("probe.sh") =>
-        {
-            // The legacy `ready` check is now named `in-sync`.
-            Some(if *check == "ready" { "in-sync" } else { check })
-        }
-        _ => None,
-    }
+/// Returns the init containers and the other containers of a Pod spec.
+pub(super) fn containers(pod_spec: &Value) -> impl Iterator<Item = &Value> {
+    pod_spec.items("initContainers").iter().chain(pod_spec.items("containers"))
+}
+
+/// Returns true if a container of the workload mounts the agent, or runs it from the image.
+pub(super) fn uses_agent(workload: &ObjectVersion<'_>) -> bool {
+    containers(workload.value.pod_spec()).any(|container| {
+        let mounts = container.items("volumeMounts").iter().filter_map(|mount| mount.text("mountPath"));
+        mounts.chain(command_line(container)).any(|text| text.contains(AGENT_DIR))
+    })
 }

@@ -156,8 +156,7 @@ impl Analysis {
             .filter_map(|component| inventory.workload(component));
         for (workload, brokers) in workloads.zip(&model.brokers) {
             let (Ok(mode), Ok(write_quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
-            // `teams` holds the Pods of each broker group.
-            for pod_group in &brokers.teams {
+            for pod_group in &brokers.pod_groups {
                 let group_index = self.groups.len();
                 for pod in &pod_group.pods {
                     self.group_by_pod_key.insert(pod_key(workload, pod), group_index);

@@ -15,11 +15,11 @@ pub(super) fn is_proxy_autoscaler(object: &ObjectVersion<'_>) -> bool {
 }
 
 pub(super) fn assess_added_or_changed() -> Verdict {
-    harmful(Severity::Small, msg!("The autoscaler adds or removes proxies; clients of a removed proxy reconnect"))
+    harmful(Severity::Minor, msg!("The autoscaler adds or removes proxies; clients of a removed proxy reconnect"))
 }
 
 pub(super) fn assess_removed() -> Verdict {
-    harmful(Severity::Behind, msg!("The autoscaler keeps changing the number of proxies until it is deleted"))
+    harmful(Severity::Orphaned, msg!("The autoscaler keeps changing the number of proxies until it is deleted"))
 }
 
 /// Assesses a `replicas` field that is handed over to an autoscaler. Returns `None` for any other change.

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
-use super::{Assessment, ChangeNote, Effect, Severity};
+use super::{ChangeNote, Effect, Plan, Severity};
 use crate::diagnostic::{Message, msg};
 
 /// The tie-breaker for sorting effects of equal severity. Earlier variants are printed first.
@@ -27,11 +27,11 @@ struct RankedEffect {
     listed: BTreeSet<String>,
 }
 
-/// Collects verdicts and effects, and builds the `Assessment` from them.
+/// Collects verdicts and effects, and builds the `Plan` from them.
 #[derive(Default)]
 pub(super) struct EffectCollector {
-    /// The assessment being built. Its `effects` stay empty until [`Self::into_assessment`] sorts and adds them.
-    pub(super) result: Assessment,
+    /// The assessment being built. Its `effects` stay empty until [`Self::into_plan`] sorts and adds them.
+    pub(super) result: Plan,
     /// The changed objects, as `KIND NAME`.
     pub(super) changed: Vec<String>,
     /// How many objects are removed or could not be compared.
@@ -44,7 +44,7 @@ pub(super) struct EffectCollector {
 impl EffectCollector {
     /// Returns true if any object is changed, added or removed, or could not be compared.
     pub(super) fn has_differences(&self) -> bool {
-        self.changed.len() + self.result.plan.added + self.other_differences > 0
+        self.changed.len() + self.result.added + self.other_differences > 0
     }
 
     /// Records the verdict on one change of an object. `change` is empty for the object as a whole.
@@ -88,11 +88,11 @@ impl EffectCollector {
 
     /// Sorts the effects, worst first, and completes the assessment. If the worst effect is a routine restart,
     /// `notable` points to the first effect that is neither routine nor minor, so that the summary shows both.
-    pub(super) fn into_assessment(mut self) -> Assessment {
+    pub(super) fn into_plan(mut self) -> Plan {
         self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
         let is_routine = |entry: &RankedEffect| entry.rank >= Rank::BrokerRollout;
         if self.entries.first().is_some_and(is_routine) {
-            let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
+            let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Minor;
             self.result.notable = self.entries.iter().position(is_notable);
         }
         let mut explained: BTreeSet<_> = self.result.not_assessed.iter().map(|note| &note.change).collect();
@@ -104,22 +104,8 @@ impl EffectCollector {
             self.result.printed_changes.push(changes.cloned().collect());
         }
         let listed_objects: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
-        self.result.plan.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();
-        self.result.plan.unknown = self.result.not_assessed.iter().map(ChangeNote::message).collect();
-        self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
+        self.result.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();
+        self.result.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
         self.result
-    }
-}
-
-impl ChangeNote {
-    /// Formats the note as `OBJECT: CHANGE: REASON`, omitting the empty parts.
-    fn message(&self) -> Message {
-        let segments = [self.object.as_str(), self.change.as_str()].into_iter().filter(|segment| !segment.is_empty());
-        let subject = segments.collect::<Vec<_>>().join(": ");
-        match &self.reason {
-            Some(reason) if subject.is_empty() => reason.clone(),
-            Some(reason) => msg!("{}: {}", subject, reason),
-            None => subject.into(),
-        }
     }
 }

@@ -44,10 +44,10 @@ pub(super) fn assess_changed(pair: &ObjectPair<'_>) -> Verdict {
     let [was_closed, is_closed] = [&pair.old, &pair.new].map(|policy| policy.value.items("spec.ingress").is_empty());
     match (pair.new.component_label(), was_closed, is_closed) {
         (Some("console"), false, true) => {
-            harmful(Severity::Small, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
+            harmful(Severity::Minor, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
         }
         (Some("console"), true, false) => {
-            harmful(Severity::Behind, msg!("Other Pods can then connect to RocketMQ Dashboard"))
+            harmful(Severity::Orphaned, msg!("Other Pods can then connect to RocketMQ Dashboard"))
         }
         _ if pair.new.is_auxiliary() => assess_auxiliary_change(),
         _ => verdict(pair.comparison, &[&pair.old, &pair.new]),
@@ -87,14 +87,14 @@ fn verdict(comparison: &Comparison<'_>, versions: &[&ObjectVersion<'_>]) -> Verd
         AccessChange::Opened => {
             let message =
                 msg!("Network access control is removed: any Pod, or any address, can connect to the servers");
-            Effect::new(Severity::Stop, message).into()
+            Effect::new(Severity::Outage, message).into()
         }
         AccessChange::Narrowed => {
-            harmful(Severity::Stop, msg!("Clients that the new client list does not cover can no longer connect"))
+            harmful(Severity::Outage, msg!("Clients that the new client list does not cover can no longer connect"))
         }
         AccessChange::Unknown | AccessChange::UnknownForNewPods => depends_on_clients(),
         _ if changes_egress && !keeps_required_connections(comparison) => depends_on_clients(),
-        AccessChange::Widened => harmful(Severity::Small, msg!("The client list admits additional sources")),
+        AccessChange::Widened => harmful(Severity::Minor, msg!("The client list admits additional sources")),
         AccessChange::Same if versions.iter().copied().any(selects_dashboard) => {
             unknown(msg!("the policy also decides who can connect to RocketMQ Dashboard"))
         }

@@ -32,7 +32,7 @@ impl Finding {
 
     /// Returns the plan severity of this finding, assuming that the change introduces it. A warning is a future risk.
     /// An error counts as an outage, unless its rule has a more specific severity. `is_auxiliary` is true if the
-    /// finding is about an object that carries no client messages, such as the dashboard. `Severity::Behind` is the low
+    /// finding is about an object that carries no client messages, such as the dashboard. `Severity::Orphaned` is the low
     /// severity of a change that is deferred or has no effect yet.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
@@ -47,15 +47,15 @@ impl Finding {
                 Severity::Loss
             }
             rules::client_list_ineffective::CODE if rules::client_list_ineffective::blocks_clients(&self.message) => {
-                Severity::Stop
+                Severity::Outage
             }
-            _ if !self.is_error => Severity::Behind,
+            _ if !self.is_error => Severity::Orphaned,
             rules::removed_api::CODE
             | rules::selector_mismatch::CODE
             | rules::object_refused::CODE
-            | rules::request_above_limit::CODE => Severity::Refused,
-            rules::console_without_login::CODE | rules::default_login::CODE => Severity::Stop,
-            _ if is_auxiliary => Severity::Behind,
+            | rules::request_above_limit::CODE => Severity::Rejected,
+            rules::console_without_login::CODE | rules::default_login::CODE => Severity::Outage,
+            _ if is_auxiliary => Severity::Orphaned,
             rules::unproven_broker_key::CODE => Severity::Loss,
             rules::raft_group_size::CODE
             | rules::copies_missing::CODE
@@ -72,8 +72,8 @@ impl Finding {
             | rules::hook_fails::CODE
             | rules::metrics_address::CODE
             | rules::acl_without_effect::CODE
-            | rules::object_twice::CODE => Severity::Behind,
-            _ => Severity::Stop,
+            | rules::object_twice::CODE => Severity::Orphaned,
+            _ => Severity::Outage,
         }
     }
 }
@@ -93,10 +93,8 @@ impl FindingCollector {
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
         let mut finding = None;
-        // `said` holds the translatable texts of a diagnostic, starting with its main message.
-        if severity > diagnostic::Severity::Info
-            && let Some(main_message) = diagnostic.said.first()
-        {
+        if severity > diagnostic::Severity::Info {
+            let main_message = &diagnostic.message;
             let message = self.messages.get(main_message).map_or_else(|| Arc::new(main_message.clone()), Arc::clone);
             self.messages.insert(Arc::clone(&message));
             let is_error = severity == diagnostic::Severity::Error;

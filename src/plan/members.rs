@@ -16,7 +16,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     if !pair.is_rendered_by_rmq() {
         return None;
     }
-    let [was_closed, is_closed] = [&pair.old, &pair.new].map(|it| it.object.json.contains(MEMBERS_OPTION));
+    let [was_closed, is_closed] = [&pair.old, &pair.new].map(|it| it.object.mentions(MEMBERS_OPTION));
     let is_switched = was_closed != is_closed;
     Some(match path {
         ["containers", _, "args", MEMBERS_OPTION] if is_switched => assess_switch(pair, change),
@@ -39,12 +39,12 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     if change.is_removal() {
         let message = msg!("Any Pod can now change routes, start elections and copy the brokers' logs");
-        return harmful(Severity::Stop, message);
+        return harmful(Severity::Outage, message);
     }
     let service = change.new.as_str().and_then(|option| option.split_once('=')?.1.split('.').next());
     if !service.is_some_and(|name| pair.new.side.has_object("Service", name)) {
         return harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!("The servers reject each other without the Service that lists their Pods"),
         );
     }
@@ -53,7 +53,7 @@ fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     }
     let message = msg!("Name servers now accept changes only from this cluster, its guests and its administrator");
     let help = msg!("If other clusters join these name servers, list them in `namesrv.guests`");
-    Effect::new(Severity::Behind, message).help(help).into()
+    Effect::new(Severity::Orphaned, message).help(help).into()
 }
 
 /// A new DNS domain is assessed in the brokers' list of name servers.
@@ -68,5 +68,5 @@ fn assess_guests(change: &Change<'_>) -> Verdict {
     if old.split_terminator(',').all(|guest| new.split(',').any(|kept| kept == guest)) {
         return Verdict::Harmless("it only allows more clients");
     }
-    harmful(Severity::Stop, msg!("The brokers of a removed guest can no longer register, and lose their routes"))
+    harmful(Severity::Outage, msg!("The brokers of a removed guest can no longer register, and lose their routes"))
 }

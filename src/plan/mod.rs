@@ -61,20 +61,20 @@ pub(crate) use tracking::check_label_tracking;
 string_enum! {
     /// How harmful an effect is, in ascending order.
     Severity {
-        /// Minor: clients are not affected.
-        Small = "small",
-        /// Orphaned or deferred: objects are left behind, or the change takes effect later or never.
-        Behind = "behind",
+        /// Clients are not affected.
+        Minor = "minor",
+        /// Objects are left behind, or the change takes effect later or never.
+        Orphaned = "orphaned",
         /// Some clients must be reconfigured.
         Clients = "clients",
         /// Servers restart, or the cluster tolerates fewer failures.
         Restart = "restart",
-        /// Outage: clients cannot send or connect. Also used when access control is removed.
-        Stop = "stop",
-        /// Rejected: the API server rejects the change.
-        Refused = "refused",
-        /// Unreadable: stored messages can no longer be consumed.
-        Unread = "unread",
+        /// Clients cannot send or connect. Also used when access control is removed.
+        Outage = "outage",
+        /// The API server rejects the change.
+        Rejected = "rejected",
+        /// Stored messages can no longer be consumed.
+        Unreadable = "unreadable",
         /// Messages are lost.
         Loss = "loss",
     }
@@ -93,8 +93,6 @@ pub struct Effect {
     pub changes: Vec<String>,
     /// Advice on how to avoid or handle the effect.
     pub(crate) help: Vec<Message>,
-    /// Always empty, but a documented key of the JSON output. See `guide` for the commands to run.
-    pub commands: Vec<String>,
     /// The file name of the procedure in docs/guides.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guide: Option<&'static str>,
@@ -102,6 +100,8 @@ pub struct Effect {
 
 /// The consequences of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
 pub struct Plan {
     /// The known effects, worst first.
     pub effects: Vec<Effect>,
@@ -111,19 +111,7 @@ pub struct Plan {
     pub added: usize,
     /// How many objects are unchanged.
     pub(crate) same: usize,
-    /// Descriptions of the changes whose effect could not be assessed. If there are any, `effects` may be incomplete.
-    pub unknown: Vec<Message>,
-}
-
-/// A [`Plan`] with its details: the harmless and unassessed changes, and the workloads that restart.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct Assessment {
-    /// The effects and counts.
-    #[serde(flatten)]
-    pub plan: Plan,
-    /// The entries of [`Plan::unknown`], with object, change and reason as separate fields.
+    /// The changes whose effect could not be assessed. If there are any, `effects` may be incomplete.
     pub not_assessed: Vec<ChangeNote>,
     /// The changes that are known to have no effect, apart from a restart that [`Plan::effects`] reports.
     pub harmless: Vec<ChangeNote>,
@@ -155,12 +143,12 @@ pub struct ChangeNote {
     pub reason: Option<Message>,
 }
 
-impl Assessment {
+impl Plan {
     /// Marks the checks as not assessed that need these resources, which the user may not list. Other resources are
     /// not assessed as soon as the new manifests contain them.
     #[cfg(feature = "cli")]
     pub(crate) fn add_denied_kinds(&mut self, resources: &[String]) {
-        let starts_pods = !self.restarts.is_empty() || self.plan.added > 0 || !self.plan.effects.is_empty();
+        let starts_pods = !self.restarts.is_empty() || self.added > 0 || !self.effects.is_empty();
         for resource in resources {
             let is_needed = match resource.split('.').next().unwrap_or_default() {
                 "deployments" | "services" | "configmaps" | "networkpolicies" => true,
@@ -169,7 +157,6 @@ impl Assessment {
             };
             if is_needed {
                 let reason = crate::diagnostic::msg!("the checks that need {}, which you may not list", resource);
-                self.plan.unknown.push(reason.clone());
                 self.not_assessed.push(ChangeNote {
                     object: String::new(),
                     change: String::new(),
@@ -181,7 +168,7 @@ impl Assessment {
 }
 
 /// Compares the current state of a cluster with its desired state.
-pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
+pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Plan {
     let affected_live_objects = old.restricted_to(new);
     let comparison = Comparison::new(affected_live_objects.as_ref().unwrap_or(old), new);
     let mut collector = EffectCollector::default();
@@ -199,5 +186,5 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     }
     values_findings::assess(&comparison, &mut collector);
     rollout::assess(&comparison, &transition.rollouts, &mut collector);
-    collector.into_assessment()
+    collector.into_plan()
 }

@@ -48,15 +48,15 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
     if let Some(is_required) = comparison.changed_acl_requirement() {
         let effect = if is_required && stops_at_lockout_guard(comparison) {
             let message = msg!("The rollout stops, because ACL would lock out every client of this open cluster");
-            Effect::new(Severity::Stop, message)
+            Effect::new(Severity::Outage, message)
                 .help(msg!("To stay open, set `acl.enabled: false`"))
                 .help(msg!("To enable ACL in steps, set `acl.enforce: false` first: see docs/security.md"))
         } else if is_required {
-            Effect::new(Severity::Stop, msg!("Clients without ACL credentials can no longer send or receive"))
+            Effect::new(Severity::Outage, msg!("Clients without ACL credentials can no longer send or receive"))
                 .help(msg!("Enable ACL in the steps of docs/security.md"))
         } else {
             Effect::new(
-                Severity::Stop,
+                Severity::Outage,
                 msg!("Access control is disabled: any client can produce and consume without credentials"),
             )
             .help(msg!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
@@ -67,7 +67,7 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
 
 /// Returns true if the new brokers never become ready (`LockoutGuard.java`), because the old ones have no ACL users.
 fn stops_at_lockout_guard(comparison: &Comparison<'_>) -> bool {
-    let has_guard = comparison.new.objects.iter().any(|object| object.json.contains(FIRST_BROKERS_OPTION));
+    let has_guard = comparison.new.mentions(FIRST_BROKERS_OPTION);
     has_guard && !comparison.old.stores_acl_users()
 }
 
@@ -77,11 +77,11 @@ fn report_dashboard_access(comparison: &Comparison<'_>, collector: &mut EffectCo
     let old_count = comparison.old.workloads_with_role(Role::Console).count();
     let effect = if old_count > old.dashboards_without_login && is_open > was_open {
         let message = msg!("RocketMQ Dashboard no longer requires a login: anyone who can reach it can delete topics");
-        Effect::new(Severity::Stop, message)
+        Effect::new(Severity::Outage, message)
     } else if old.dashboards_on_loopback > 0 && is_open > was_open {
-        Effect::new(Severity::Stop, msg!("Other Pods can then connect to RocketMQ Dashboard"))
+        Effect::new(Severity::Outage, msg!("Other Pods can then connect to RocketMQ Dashboard"))
     } else if old_count > old.dashboards_on_loopback && new.dashboards_on_loopback > old.dashboards_on_loopback {
-        Effect::new(Severity::Small, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
+        Effect::new(Severity::Minor, msg!("RocketMQ Dashboard is then reachable only with `kubectl port-forward`"))
     } else {
         return;
     };
@@ -158,7 +158,7 @@ fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollect
         record_on_all_brokers(
             comparison,
             Rank::Regression,
-            &Effect::new(Severity::Stop, message).help(help),
+            &Effect::new(Severity::Outage, message).help(help),
             collector,
         );
     }
@@ -179,9 +179,10 @@ fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut Effec
         } else if matches!(blocked.from_role, Role::Console | Role::Exporter) {
             let message =
                 msg!("A NetworkPolicy blocks connections from RocketMQ Dashboard or the exporter to the servers");
-            Effect::new(Severity::Behind, message).into()
+            Effect::new(Severity::Orphaned, message).into()
         } else {
-            Effect::new(Severity::Stop, msg!("A NetworkPolicy blocks required connections between the servers")).into()
+            Effect::new(Severity::Outage, msg!("A NetworkPolicy blocks required connections between the servers"))
+                .into()
         };
         collector.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
     }

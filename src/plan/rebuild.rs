@@ -31,7 +31,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str]) -> Option<V
         survivor
     );
     let help = msg!("A rolling update cannot finish a rebuild: delete all Pods of the group at once");
-    Some(Effect::new(Severity::Unread, message).help(help).with_guide("recover.md").into())
+    Some(Effect::new(Severity::Unreadable, message).help(help).with_guide("recover.md").into())
 }
 
 /// Returns `None` unless a new broker group has a rebuild.

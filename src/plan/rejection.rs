@@ -86,7 +86,7 @@ fn is_claim_protection(change: &Change<'_>) -> bool {
 /// The help never suggests deleting the object, which can delete messages or orphan Pods.
 pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>]) -> Effect {
     let rejection =
-        |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());
+        |message| Effect::new(Severity::Rejected, message).with_changes(rejected.iter().map(Change::text).collect());
     let is_pvc_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
     let changes_spec_field = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
@@ -163,7 +163,7 @@ pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &Objec
     if old_error == Some(error) {
         return None;
     }
-    Some(Effect::new(Severity::Refused, msg!("Kubernetes will reject this: {}", error)))
+    Some(Effect::new(Severity::Rejected, msg!("Kubernetes will reject this: {}", error)))
 }
 
 /// Tracks which Service owns each node port while the Services are applied in order. A removed Service keeps its node
@@ -188,7 +188,7 @@ impl NodePorts {
         for port in &requested {
             let Some(owner) = owner_by_port.get(port).filter(|owner| *owner != identity) else { continue };
             let effect = Effect::new(
-                Severity::Refused,
+                Severity::Rejected,
                 msg!("Kubernetes will reject this: the node port is still allocated to another Service"),
             );
             return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", owner.name)]));

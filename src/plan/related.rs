@@ -213,11 +213,19 @@ fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -
 /// Returns true for a non-server workload that runs a RocketMQ image or `mqadmin`, or shares a PVC or Service with a
 /// server.
 fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
-    let mut has_rocketmq_image = false;
+    let mut runs_rocketmq = false;
     visit_fields(value, &mut |key, field| {
-        has_rocketmq_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
+        runs_rocketmq |= match (key, field) {
+            ("image", Value::String(image)) => image.contains("rocketmq"),
+            ("command" | "args", Value::Array(words)) => {
+                words.iter().filter_map(Value::as_str).any(|word| word.contains("mqadmin"))
+            }
+            // A variable can hold the script.
+            ("value", Value::String(text)) => text.contains("mqadmin"),
+            _ => false,
+        };
     });
-    if has_rocketmq_image || object.json.contains("mqadmin") {
+    if runs_rocketmq {
         return true;
     }
     let references = side.references();

@@ -140,14 +140,15 @@ pub(super) fn assess_reserved_hours(hours: [Option<u64>; 2]) -> Verdict {
             msg!("From now on, brokers delete unconsumed messages when they expire or the volume fills up"),
         ),
         [None, Some(_)] => Effect::new(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("From now on, brokers keep unconsumed messages, and reject new ones when their volume is full"),
         )
         .help(msg!("Delete the consumer groups that no longer run: `rmq status` lists them as RMQ808"))
         .into(),
-        [Some(old), Some(new)] if new < old => {
-            harmful(Severity::Behind, msg!("Consumed messages can be read again for {} hours instead of {}", new, old))
-        }
+        [Some(old), Some(new)] if new < old => harmful(
+            Severity::Orphaned,
+            msg!("Consumed messages can be read again for {} hours instead of {}", new, old),
+        ),
         _ => Verdict::Harmless("consumed messages are kept longer, if the volume has room"),
     }
 }
@@ -210,7 +211,7 @@ pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
         retention.hours,
         approximate_duration(seconds)
     );
-    volume_effect(Severity::Behind, message, retention, bytes_per_second).into()
+    volume_effect(Severity::Orphaned, message, retention, bytes_per_second).into()
 }
 
 /// Returns an effect that recommends a volume size.
@@ -268,7 +269,7 @@ fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64
         let already_rejected_messages = was_too_small && !old_store.deletes_early;
         let is_worse = !already_rejected_messages || new_rate > old_rate;
         let message = msg!("At this traffic, the volumes fill up before messages expire: brokers then reject messages");
-        return is_worse.then(|| volume_effect(Severity::Stop, message, new, new_rate).into());
+        return is_worse.then(|| volume_effect(Severity::Outage, message, new, new_rate).into());
     }
     // `rmq` derives `deleteFileBatchMax` from the volume size, in whole files. A slightly larger volume can therefore
     // delete one more file at a time, and lose about 1% of the retention. Do not report that as a regression.
@@ -301,7 +302,7 @@ fn compare_backlog([old, new]: [Retention; 2], [old_rate, new_rate]: [u64; 2]) -
     let [before, after] = distinct_durations(seconds)?;
     let message =
         msg!("The backlog that the volumes hold drops from {} to {}: brokers then reject messages", before, after);
-    let severity = if seconds[1] < LONGEST_RETRY_SECONDS { Severity::Stop } else { Severity::Behind };
+    let severity = if seconds[1] < LONGEST_RETRY_SECONDS { Severity::Outage } else { Severity::Orphaned };
     Some(volume_effect(severity, message, new, new_rate).into())
 }
 

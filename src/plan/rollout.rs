@@ -163,7 +163,7 @@ impl RolloutOutage<'_> {
             .collect();
         let Some(groups) = groups else {
             let stops_all = self.pods(new.identity.namespace.as_ref(), Role::Broker).running == 0;
-            return stops_all.then(|| (Severity::Stop, msg!("Producers cannot send while brokers restart")));
+            return stops_all.then(|| (Severity::Outage, msg!("Producers cannot send while brokers restart")));
         };
         let has_unready = groups.iter().any(|(index, _)| self.impacts.get(index).is_some_and(|impact| impact.down > 0));
         if let Some(reason) =
@@ -225,7 +225,7 @@ impl RolloutOutage<'_> {
         } else {
             msg!("Producers cannot send while brokers restart")
         };
-        (Severity::Stop, message)
+        (Severity::Outage, message)
     }
 
     /// Returns the effect of restarting name servers or controllers. Any other role is treated as a proxy.
@@ -256,7 +256,7 @@ impl RolloutOutage<'_> {
                 (Severity::Restart, msg!("Controllers restart in a rolling update; brokers keep running"))
             }
             _ if running == 0 => {
-                (Severity::Stop, msg!("No proxy is available during the restart, so proxy clients must wait"))
+                (Severity::Outage, msg!("No proxy is available during the restart, so proxy clients must wait"))
             }
             _ => (Severity::Restart, msg!("Proxies restart in a rolling update; their clients reconnect")),
         }
@@ -271,7 +271,7 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
         .is_some_and(|component| !comparison.new.inventory.persistent_directories(component, 0).is_empty());
     if shares_store {
         return (
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "The rollout stalls: the new broker starts before the old one stops, and cannot mount the volume or \
                  lock the message store"
@@ -279,7 +279,7 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
         );
     }
     (
-        Severity::Stop,
+        Severity::Outage,
         msg!("Old and new brokers run at the same time, and messages sent to an old one may never be consumed"),
     )
 }

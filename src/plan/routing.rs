@@ -64,7 +64,7 @@ impl ServiceRoute<'_> {
                 "Clients cannot reach the brokers if these Services are pruned: the brokers advertise them until they \
                  restart"
             );
-            return is_advertised.then(|| Effect::new(Severity::Stop, message));
+            return is_advertised.then(|| Effect::new(Severity::Outage, message));
         };
         let is_relabelled =
             new_service.selector != service.selector || self.old.workload.labels != self.new.workload.labels;
@@ -98,7 +98,7 @@ impl ServiceRoute<'_> {
                 "These Services select no Pods: Kubernetes rejects the workload update, so the running Pods never \
                  get the new labels"
             );
-            Effect::new(Severity::Unread, message)
+            Effect::new(Severity::Unreadable, message)
                 .help(msg!("Keep the selectors, and keep the old labels when you add new ones"))
         } else {
             let message = match (selects_old_pods, selects_new_pods) {
@@ -110,7 +110,7 @@ impl ServiceRoute<'_> {
                     msg!("The selectors of these Services change immediately, and match a Pod only after it restarts")
                 }
             };
-            Effect::new(Severity::Stop, message)
+            Effect::new(Severity::Outage, message)
         };
         // The severity is lower if no server or client is known to depend on the Service.
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
@@ -130,7 +130,7 @@ impl ServiceRoute<'_> {
     fn assess_port_change(&self, port: &ServicePort, new_service: &Service) -> Option<Effect> {
         let fails_until_restart = || {
             Effect::new(
-                Severity::Stop,
+                Severity::Outage,
                 msg!(
                     "The ports of these Services change immediately: new connections to a server fail until it \
                      restarts with the new port"
@@ -147,7 +147,7 @@ impl ServiceRoute<'_> {
         let loses_target = self.old.target_port(port).is_some() && self.new.target_port(new_port).is_none();
         if misses_new_server || loses_target {
             return Some(Effect::new(
-                Severity::Stop,
+                Severity::Outage,
                 msg!("These Services forward to a port on which the server does not listen"),
             ));
         }
@@ -248,7 +248,7 @@ fn lost_address_effect(are_all_lost: bool, is_external: bool) -> Effect {
     } else {
         msg!("Clients can no longer connect: all of these addresses stop working")
     };
-    Effect::new(Severity::Stop, message)
+    Effect::new(Severity::Outage, message)
 }
 
 /// Reports the addresses of name servers and proxies that stop working.

@@ -1,5 +1,7 @@
 //! Assesses changes to the ACL provider and to certificate verification, in `rmq`'s manifests.
 
+use serde_json::Value;
+
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::Lookup;
@@ -30,7 +32,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         ["volumes", CA_VOLUME] if is_verification_switched => Some(if change.is_addition() {
             unknown(msg!("new Pods work only if `ca.crt` in the TLS Secret verifies the servers' certificate"))
         } else {
-            harmful(Severity::Behind, msg!("The components no longer verify each other's certificates"))
+            harmful(Severity::Orphaned, msg!("The components no longer verify each other's certificates"))
         }),
         ["containers", _, "volumeMounts", CA_DIR]
         | ["containers", _, "env", CA_VARIABLE | "TLS"]
@@ -65,17 +67,23 @@ fn mounts_provider(workload: &ObjectVersion<'_>) -> bool {
     })
 }
 
+/// Returns true if a volume projects the administrator's password.
+fn mounts_administrator(pod_spec: &Value) -> bool {
+    let sources = pod_spec.items("volumes").iter().flat_map(|volume| volume.items("projected.sources"));
+    sources.flat_map(|source| source.items("secret.items")).any(|item| item.at("path") == "admin/password")
+}
+
 impl Side<'_> {
     /// Returns true if the brokers have a database of ACL users, whether or not they enforce ACL.
     pub(super) fn stores_acl_users(&self) -> bool {
-        self.objects.iter().any(|object| object.json.contains("authenticationMetadataProvider="))
+        self.mentions("authenticationMetadataProvider=")
     }
 }
 
 impl ObjectPair<'_> {
     /// Returns true if the change enables or disables ACL. With `acl.enforce: false`, only the credentials change.
     pub(super) fn is_acl_switched(&self) -> bool {
-        let [old, new] = [&self.old, &self.new].map(|workload| workload.object.json.contains("\"admin/password\""));
+        let [old, new] = [&self.old, &self.new].map(|workload| mounts_administrator(workload.value.pod_spec()));
         self.comparison.changed_acl_requirement().is_some() || (self.is_rendered_by_rmq() && old != new)
     }
 }
@@ -91,5 +99,5 @@ pub(super) fn assess_provider(pair: &ObjectPair<'_>, new_class: Option<&str>) ->
         return NOT_ASSESSED;
     }
     let message = msg!("The ACL provider is removed: ACL users gain access that their rules do not grant");
-    Effect::new(Severity::Stop, message).help(msg!("Run `rmq explain {}` for the fix", "RMQ712")).into()
+    Effect::new(Severity::Outage, message).help(msg!("Run `rmq explain {}` for the fix", "RMQ712")).into()
 }

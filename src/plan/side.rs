@@ -64,6 +64,11 @@ pub(super) struct Object {
 }
 
 impl Object {
+    /// Returns true if the text occurs anywhere in the object. Use it only as a prefilter, or for a distinctive name.
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        self.json.contains(text)
+    }
+
     /// Returns the object as parsed JSON; `null` if it is nested too deeply to be compared.
     pub(super) fn value(&self) -> Value {
         serde_json::from_str(&self.json).unwrap_or(Value::Null)
@@ -81,6 +86,11 @@ pub(super) fn label(kind: &str, name: &str) -> String {
 }
 
 impl<'a> Side<'a> {
+    /// Returns true if any object [mentions](Object::mentions) the text.
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        self.objects.iter().any(|object| object.mentions(text))
+    }
+
     /// Reads the manifests in these files.
     ///
     /// # Errors
@@ -180,7 +190,7 @@ impl<'a> Side<'a> {
             None
         } else {
             // The first entry of `said` is the error's main message.
-            schema::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
+            schema::check(tree).iter().next().map(|error| Box::new(error.message.clone()))
         };
         let place = ObjectPath { document: self.objects.len(), path: FieldPath::root() };
         let json = comparable_json(&identity, value);

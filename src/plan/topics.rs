@@ -18,10 +18,6 @@ use crate::cluster::naming::IMAGE_CHECK_CONTAINER;
 use crate::cluster::scripts;
 use crate::diagnostic::{Message, msg};
 use crate::discovery::agent;
-use crate::k8s::digest;
-
-/// The [`digest::hex`] of the shell script that the topics Job ran before `rmq`'s Java agent replaced it.
-const LEGACY_SCRIPT_DIGEST: &str = "d4b5e08fa61b05042658409314d015dd";
 
 /// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`. A topic's settings are its queue
 /// count, type and permission. A consumer group's only setting says whether it is ordered.
@@ -56,15 +52,13 @@ pub(super) fn runs_agent(container: &Value, command: &str) -> bool {
     agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some(command))
 }
 
-/// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or one of its scripts.
+/// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or its script.
 /// Such a Job may have only the init containers that `rmq` renders.
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
-    let is_known_script =
-        |script: &str| script == scripts::TOPICS || digest::hex(script.as_bytes()) == LEGACY_SCRIPT_DIGEST;
     let runs_script =
-        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_known_script);
+        container.items("command") == ["bash", "-c"] && command_line(container).nth(2) == Some(scripts::TOPICS);
     (runs_agent(container, "topics") || runs_script) && has_only_rendered_init_containers(pod)
 }
 
@@ -85,7 +79,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     }
     for name in old.keys().filter(|name| !new.contains_key(*name)) {
         let message = msg!("These topics and consumer groups remain on the brokers: the topics Job never deletes them");
-        collector.record(name, String::new(), harmful(Severity::Behind, message));
+        collector.record(name, String::new(), harmful(Severity::Orphaned, message));
     }
 }
 
@@ -146,7 +140,7 @@ fn restricted_permission_message() -> Message {
 fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!(
                 "This has no effect: the topics Job does not apply this change to an existing topic or consumer group"
             ),
@@ -164,7 +158,7 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
                 ),
             ),
             (Ok(_), Ok(_)) => harmful(
-                Severity::Small,
+                Severity::Minor,
                 msg!("Queues are added; producers that select a queue by key then select different queues"),
             ),
             _ => NOT_ASSESSED,
@@ -173,7 +167,7 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
         ("type", "" | "-", _) | ("type", _, "" | "-" | "MIXED") | ("allow", "6", "") | ("allow", _, "6") => {
             Verdict::Harmless("no permission is removed")
         }
-        ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted_permission_message()),
+        ("allow", _, "2" | "4") => harmful(Severity::Outage, restricted_permission_message()),
         ("ordered", "", _) => harmful(
             Severity::Clients,
             msg!(

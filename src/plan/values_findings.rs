@@ -11,10 +11,10 @@ use super::verdict::unknown;
 use crate::diagnostic::{self, Diagnostic, Diagnostics, Message, msg};
 
 /// The code, the field and the message template of a finding.
-type Key<'a> = (u16, Option<&'a str>, Option<&'a str>);
+type Key<'a> = (u16, Option<&'a str>, &'a str);
 
 fn key(finding: &Diagnostic) -> Key<'_> {
-    (finding.code.number, finding.path.as_deref(), finding.said.first().map(Message::template))
+    (finding.code.number, finding.path.as_deref(), finding.message.template())
 }
 
 pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
@@ -25,7 +25,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         comparison.new.analysis.findings.iter().map(|finding| finding.code.number).collect();
 
     for warning in new.iter().filter(|finding| finding.severity == diagnostic::Severity::Warning) {
-        let Some(message) = warning.said.first() else { continue };
+        let message = &warning.message;
         if old.contains(&key(warning)) || in_manifests.contains(&warning.code.number) {
             continue;
         }
@@ -33,7 +33,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         let finding = Finding { code: warning.code, is_error: false, message: Arc::new(message.clone()), object: None };
         if comparison.old.values_findings.is_some() {
             collector.add(Rank::Regression, "", finding.to_effect(false));
-        } else if collector.has_differences() && finding.severity(false) >= Severity::Stop {
+        } else if collector.has_differences() && finding.severity(false) >= Severity::Outage {
             let reason =
                 msg!("only the old values can show whether this warning is new: {}: {}", warning.code, message);
             collector.record("", String::new(), unknown(reason));

@@ -46,8 +46,8 @@ impl From<Effect> for Verdict {
 
 impl Effect {
     pub(super) fn new(severity: Severity, message: Message) -> Self {
-        let (objects, changes, help, commands) = Default::default();
-        Self { severity, message, objects, changes, help, commands, guide: None }
+        let (objects, changes, help) = Default::default();
+        Self { severity, message, objects, changes, help, guide: None }
     }
 
     pub(super) fn help(mut self, help: Message) -> Self {

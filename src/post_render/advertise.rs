@@ -11,7 +11,7 @@ use crate::k8s::documents::Object;
 use crate::rocketmq::properties;
 use crate::yaml::{FieldPath, Node, Value};
 
-pub(super) const PASS: Pass = Pass { name: "advertise", extent: Trigger::Hardening, run: add_broker_addresses };
+pub(super) const PASS: Pass = Pass { name: "advertise", trigger: Trigger::Hardening, run: add_broker_addresses };
 
 const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 

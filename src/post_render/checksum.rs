@@ -14,7 +14,7 @@ use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{Container, WorkloadKind};
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
-pub(super) const PASS: Pass = Pass { name: "checksum", extent: Trigger::Hardening, run: add_checksum_annotation };
+pub(super) const PASS: Pass = Pass { name: "checksum", trigger: Trigger::Hardening, run: add_checksum_annotation };
 
 /// The annotation that carries the hash.
 const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";

@@ -105,7 +105,7 @@ const PASS_NAME_FORMAT: Format = Format {
          `config-keys` or `checksum`",
     pattern: Some("^[a-z-]+$"),
     check: |text| {
-        let is_hardening_pass = super::ALL.iter().any(|pass| pass.name == text && pass.extent.is_hardening());
+        let is_hardening_pass = super::ALL.iter().any(|pass| pass.name == text && pass.trigger.is_hardening());
         // A `Plain` error has no reason of its own, and is reported with `expected` and `help`.
         if is_hardening_pass { Ok(()) } else { Err(FormatError::Plain) }
     },
@@ -182,7 +182,7 @@ mod tests {
     fn the_help_names_every_hardening_pass() {
         let names: Vec<String> = super::super::ALL
             .iter()
-            .filter(|pass| pass.extent.is_hardening())
+            .filter(|pass| pass.trigger.is_hardening())
             .map(|pass| format!("`{}`", pass.name))
             .collect();
         let (last, others) = names.split_last().expect("a pass");

@@ -17,7 +17,7 @@ use crate::rocketmq::keys::{
 use crate::rocketmq::properties;
 use crate::yaml::{FieldPath, Node, Value};
 
-pub(super) const PASS: Pass = Pass { name: "config-keys", extent: Trigger::Hardening, run: correct_config_map };
+pub(super) const PASS: Pass = Pass { name: "config-keys", trigger: Trigger::Hardening, run: correct_config_map };
 
 /// The keys for a broker's identity, store and addresses. A correction must not change their effective values.
 const IDENTITY_KEYS: [&str; 20] = [

@@ -10,7 +10,7 @@ use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{Node, Value, mapping};
 
-pub(super) const PASS: Pass = Pass { name: "disruption-budget", extent: Trigger::Hardening, run: add_pdb };
+pub(super) const PASS: Pass = Pass { name: "disruption-budget", trigger: Trigger::Hardening, run: add_pdb };
 
 /// Returns true if Kubernetes knows the replica count of this workload kind. `maxUnavailable` requires that count.
 fn has_scale_subresource(kind: WorkloadKind) -> bool {

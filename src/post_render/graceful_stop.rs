@@ -17,7 +17,7 @@ use crate::render::shell_quote;
 use crate::rocketmq::jvm;
 use crate::yaml::{FieldPath, Node, Value, list};
 
-pub(super) const PASS: Pass = Pass { name: "graceful-stop", extent: Trigger::Hardening, run: make_stop_graceful };
+pub(super) const PASS: Pass = Pass { name: "graceful-stop", trigger: Trigger::Hardening, run: make_stop_graceful };
 
 /// Environment variables that change what the image's start scripts run.
 const SCRIPT_VARIABLES: [&str; 4] = ["BASE_DIR", "CLASSPATH", "JAVA", "JAVA_HOME"];

@@ -10,7 +10,7 @@ use crate::yaml::{FieldPath, Node, mapping, write};
 pub(super) const PASS: Pass = Pass {
     name: "images",
     // The pass applies to every document that contains the word `containers`.
-    extent: Trigger::Configured(is_enabled, "containers"),
+    trigger: Trigger::Configured(is_enabled, "containers"),
     run: rewrite_pod_images,
 };
 

@@ -50,7 +50,7 @@ pub struct Pass {
     /// The name of the pass in the configuration and in the report.
     pub name: &'static str,
     /// The trigger that enables the pass: a configuration setting or a hardening request.
-    pub extent: Trigger,
+    pub trigger: Trigger,
     /// Plans what to change in an object.
     run: fn(&Context<'_>, &Object<'_>, &mut Steps),
 }
@@ -126,7 +126,7 @@ pub fn enabled(config: &Config) -> Vec<&'static Pass> {
 /// Returns true if these passes may change a document that is unrelated to RocketMQ. Only a configured pass, such as
 /// `images`, can do that, and only if the document contains the keyword of the pass's trigger.
 pub(crate) fn may_change(passes: &[&'static Pass], document: &str) -> bool {
-    let has_keyword = |pass: &&'static Pass| match pass.extent {
+    let has_keyword = |pass: &&'static Pass| match pass.trigger {
         Trigger::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),
         Trigger::Hardening => false,
     };
@@ -139,7 +139,7 @@ pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>
     let mut plan = ObjectPlan::default();
     let is_from_rmq = is_rendered_by_rmq(object.node);
     for pass in passes {
-        let is_hardening = pass.extent.is_hardening();
+        let is_hardening = pass.trigger.is_hardening();
         if is_hardening && is_from_rmq {
             continue;
         }
@@ -164,7 +164,7 @@ impl Trigger {
 
 impl Pass {
     fn is_enabled(&self, config: &Config) -> bool {
-        match self.extent {
+        match self.trigger {
             Trigger::Configured(is_enabled, _) => is_enabled(config),
             Trigger::Hardening => config.harden || config.passes.iter().any(|name| name == self.name),
         }

@@ -12,7 +12,7 @@ use crate::k8s::documents::Object;
 use crate::k8s::view::WorkloadKind;
 use crate::yaml::{Value, mapping};
 
-pub(super) const PASS: Pass = Pass { name: "placement", extent: Trigger::Hardening, run: add_anti_affinity };
+pub(super) const PASS: Pass = Pass { name: "placement", trigger: Trigger::Hardening, run: add_anti_affinity };
 
 /// The roles whose replicas must survive a node failure.
 pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];

@@ -14,7 +14,7 @@ use crate::rocketmq::lists;
 use crate::rocketmq::ports::DLEDGER;
 use crate::yaml::{FieldPath, Node, Value};
 
-pub(super) const PASS: Pass = Pass { name: "ports", extent: Trigger::Hardening, run: correct_ports };
+pub(super) const PASS: Pass = Pass { name: "ports", trigger: Trigger::Hardening, run: correct_ports };
 
 /// JVM options that open additional ports.
 const PORT_OPENING_OPTIONS: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];

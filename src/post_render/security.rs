@@ -12,7 +12,7 @@ use crate::k8s::documents::Object;
 use crate::k8s::view;
 use crate::yaml::{FieldPath, Node, Value, list, mapping};
 
-pub(super) const PASS: Pass = Pass { name: "security", extent: Trigger::Hardening, run: harden_containers };
+pub(super) const PASS: Pass = Pass { name: "security", trigger: Trigger::Hardening, run: harden_containers };
 
 /// The UID and GID of the official image's user.
 const IMAGE_UID: i64 = 3000;

@@ -120,8 +120,7 @@ type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<LossCause>));
 /// Returns the outcome of one scenario for the whole cluster.
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
-    // `registries` holds the Pod groups of the name servers.
-    let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
+    let has_name_server = !are_all_down(model.name_server_groups.iter(), Role::NameServer, scenario);
     let mut results: Vec<GroupResult<'_>> = Vec::new();
     for brokers in &model.brokers {
         let is_address_lost = is_address_lost(brokers, scenario);
@@ -208,7 +207,7 @@ fn remove_worst(indexes: &mut Vec<usize>, results: &[GroupResult<'_>]) {
 /// group; a larger workload is a Raft group of its own. `team` holds the Pods of a controller workload.
 fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     let (mut single_pod_count, mut single_pods_up) = (0, 0);
-    for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
+    for pod_group in model.controllers.iter().map(|controllers| &controllers.pod_group) {
         let size = saturating_u32(pod_group.pods.len());
         let up = size - scenario.impact(pod_group, Role::Controller).unavailable_pod_count();
         if size == 1 {
@@ -224,7 +223,7 @@ fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
 /// Returns why some clients cannot connect. `has_name_server` is true if a name server survives the failure.
 fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
     let mut entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
-    let proxy_groups = model.proxies.iter().map(|proxies| &proxies.team);
+    let proxy_groups = model.proxies.iter().map(|proxies| &proxies.pod_group);
     let all = [
         // `AtBrokers` and `AtProxies` mean that clients use the address of a failed node to reach them.
         (model.brokers.iter().any(|brokers| is_address_lost(brokers, scenario)), CutOff::AtBrokers),
@@ -247,7 +246,7 @@ fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, 
 /// Returns true when a broker that is not pinned to a node may advertise the address of a failed node.
 fn is_address_lost(brokers: &Brokers, scenario: &Scenario<'_>) -> bool {
     let advertises_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
-    let pod_groups = &brokers.teams;
+    let pod_groups = &brokers.pod_groups;
     let is_unpinned = pod_groups.iter().any(|pod_group| pod_group.nodes.is_empty());
     let is_node_failure = scenario.nodes > 0;
     is_node_failure && advertises_node && is_unpinned && brokers.exposure == Exposure::NodePort

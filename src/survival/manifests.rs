@@ -207,10 +207,10 @@ impl<'a> StatusReader<'a> {
 /// Replaces the `NAME-ORDINAL` Pod names of all brokers, controllers, proxies and name servers with their live names.
 fn apply_live_pod_names(model: &mut Model, live_names: &BTreeMap<String, String>) {
     // Each `team` is a group of Pods.
-    let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
-    let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
-    let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
-    let name_servers = &mut model.registries;
+    let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.pod_groups);
+    let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.pod_group);
+    let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.pod_group);
+    let name_servers = &mut model.name_server_groups;
     for pod in brokers.chain(controllers).chain(proxies).chain(name_servers).flat_map(|group| &mut group.pods) {
         if let Some(name) = live_names.get(pod) {
             pod.clone_from(name);

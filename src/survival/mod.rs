@@ -156,10 +156,10 @@ impl Outcome {
 impl Model {
     /// Returns the Pod groups of all brokers, controllers, name servers and proxies.
     pub(crate) fn pod_groups(&self) -> impl Iterator<Item = &PodGroup> {
-        let brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
-        let controllers = self.controllers.iter().map(|controllers| &controllers.team);
-        let name_servers = &self.registries;
-        let proxies = self.proxies.iter().map(|proxies| &proxies.team);
+        let brokers = self.brokers.iter().flat_map(|brokers| &brokers.pod_groups);
+        let controllers = self.controllers.iter().map(|controllers| &controllers.pod_group);
+        let name_servers = &self.name_server_groups;
+        let proxies = self.proxies.iter().map(|proxies| &proxies.pod_group);
         brokers.chain(controllers).chain(name_servers).chain(proxies)
     }
 

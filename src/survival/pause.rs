@@ -37,14 +37,14 @@ pub(super) fn median_seconds(longest_seconds: u32) -> Option<u32> {
 /// The measured brokers also ran `rmq`'s coordinator sidecar, which a [`Model`] does not describe.
 pub(crate) fn is_measured(model: &Model) -> bool {
     let [controllers] = model.controllers.as_slice() else { return false };
-    let (name_servers, controller_group) = (&model.registries, &controllers.team);
+    let (name_servers, controller_group) = (&model.name_server_groups, &controllers.pod_group);
     let are_controllers_in_name_servers = name_servers.iter().any(|pod_group| pod_group.name == controller_group.name);
     let is_as_measured = |brokers: &Brokers| {
         let versions = Version::new(5, 5, 0)..Version::new(5, 6, 0);
         brokers.has_mode(Mode::Controller)
             && brokers.version.as_ref().is_ok_and(|version| versions.contains(&version.value))
-            && brokers.teams.iter().all(|pod_group| pod_group.pods.len() == 3)
-            && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.road))
+            && brokers.pod_groups.iter().all(|pod_group| pod_group.pods.len() == 3)
+            && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.source))
     };
     controller_group.pods.len() == 3 && !are_controllers_in_name_servers && model.brokers.iter().all(is_as_measured)
 }

@@ -156,11 +156,12 @@ pub(super) fn pod_placements<'a>(
 
 /// Returns the Pod groups that never run two Pods on one node.
 pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &PodGroup> {
-    // `is_apart` is a required anti-affinity for brokers and controllers. For name servers (`registries`) and proxies,
+    // `is_apart` is a required anti-affinity for brokers and controllers. For name servers and proxies,
     // it is required only if `circle` is set.
-    let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
-    let quorum_groups = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
-    let stateless_groups = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
+    let brokers = model.brokers.iter().flat_map(|brokers| &brokers.pod_groups);
+    let quorum_groups = brokers.chain(model.controllers.iter().map(|controllers| &controllers.pod_group));
+    let stateless_groups =
+        model.name_server_groups.iter().chain(model.proxies.iter().map(|proxies| &proxies.pod_group));
     let quorum_groups = quorum_groups.filter(|pod_group| pod_group.is_apart);
     quorum_groups.chain(stateless_groups.filter(|pod_group| pod_group.circle.is_some()))
 }

@@ -136,7 +136,7 @@ impl Setup {
         self.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, unlisted));
         // With anti-affinity (`is_apart`), a group with more brokers than nodes leaves the extra brokers Pending
         // (RMQ310).
-        let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
+        let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.pod_groups);
         pod_groups
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
             .for_each(|pod_group| pod_group.restrict_to_nodes(&nodes));
@@ -313,9 +313,9 @@ impl Setup {
         failure: &Failure,
         outcome: &Outcome,
     ) -> Known<Vec<Assumption>> {
-        let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
+        let proxies = self.model.proxies.iter().map(|proxies| &proxies.pod_group);
         let roles: [(_, _, Vec<&PodGroup>); 2] = [
-            (Role::NameServer, AssumptionKind::NameServersSpread, self.model.registries.iter().collect()),
+            (Role::NameServer, AssumptionKind::NameServersSpread, self.model.name_server_groups.iter().collect()),
             (Role::Proxy, AssumptionKind::ProxiesSpread, proxies.collect()),
         ];
         let mut assumptions = Vec::new();
@@ -335,7 +335,7 @@ impl Setup {
 
     /// Returns the assumptions about name servers, controllers and RocketMQ versions that the input does not describe.
     fn missing_input_assumptions(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
-        let Model { brokers, controllers, registries: name_servers, .. } = &self.model;
+        let Model { brokers, controllers, name_server_groups: name_servers, .. } = &self.model;
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
         let lacks_controllers =
             controllers.is_empty() && brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller));
@@ -370,7 +370,7 @@ impl Setup {
             Some(Assumption::new(AssumptionKind::InSync)),
         ];
         let mut state: Vec<Assumption> = all.into_iter().flatten().collect();
-        for brokers in self.model.brokers.iter().filter(|brokers| !brokers.teams.is_empty()) {
+        for brokers in self.model.brokers.iter().filter(|brokers| !brokers.pod_groups.is_empty()) {
             let premise = match durability::flush_mode(brokers) {
                 FlushMode::Sync => AssumptionKind::SyncFlush,
                 FlushMode::MasterOnly => AssumptionKind::MasterFlush,
@@ -388,7 +388,7 @@ impl Setup {
 
     /// Returns true if these brokers in controller mode are set up to load the replication guard.
     fn has_guard(&self, brokers: &Brokers) -> bool {
-        if self.model.road == ModelSource::Values {
+        if self.model.source == ModelSource::Values {
             return !self.risks.contains(&rules::agent_disabled::CODE);
         }
         brokers.config.iter().flatten().any(|entry| (entry.key.as_str(), entry.value.as_str()) == GUARD_MARKER)

@@ -89,7 +89,8 @@ impl Setup {
     /// Adds the topology spread constraints that `rmq` renders for the values field `zones`, one for each Pod group.
     pub(super) fn spread_across_zones(&mut self, zones: u32) {
         for (id, pod_group) in self.model.pod_groups().enumerate() {
-            let is_proxy = self.model.proxies.iter().any(|proxies| std::ptr::eq(&raw const proxies.team, pod_group));
+            let is_proxy =
+                self.model.proxies.iter().any(|proxies| std::ptr::eq(&raw const proxies.pod_group, pod_group));
             let min_domains = if is_proxy { zones_for_proxies(zones) } else { zones };
             let spread = ZoneSpread { id, pods: saturating_u32(pod_group.pods.len()), max_skew: 1, min_domains };
             let rule = ZoneRule { spread: Some(spread), ..ZoneRule::default() };
@@ -147,15 +148,15 @@ impl Setup {
         mut names: Vec<String>,
         mut assumptions: Vec<Assumption>,
     ) -> Known<Assessment> {
-        // Place each broker group (`teams`), and then the controllers, name servers (`registries`) and proxies.
+        // Place each broker group, and then the controllers, name servers and proxies.
         let mut placer = ZonePlacer::new(self, zones);
         let model = &self.model;
-        for pod_group in model.brokers.iter().flat_map(|brokers| &brokers.teams) {
+        for pod_group in model.brokers.iter().flat_map(|brokers| &brokers.pod_groups) {
             placer.place(&[pod_group]);
         }
-        placer.place(&model.controllers.iter().map(|controllers| &controllers.team).collect::<Vec<_>>());
-        placer.place(&model.registries.iter().collect::<Vec<_>>());
-        placer.place(&model.proxies.iter().map(|proxies| &proxies.team).collect::<Vec<_>>());
+        placer.place(&model.controllers.iter().map(|controllers| &controllers.pod_group).collect::<Vec<_>>());
+        placer.place(&model.name_server_groups.iter().collect::<Vec<_>>());
+        placer.place(&model.proxies.iter().map(|proxies| &proxies.pod_group).collect::<Vec<_>>());
         if placer.failed_zone_node.is_none() {
             names.push(FAILED_NODE.to_owned());
         }

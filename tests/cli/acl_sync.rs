@@ -20,7 +20,7 @@ fn shop(rules: &str) -> String {
 /// Runs the CI gate of `rmq plan --help`.
 fn gate(old: &str, new: &str) -> CommandOutput {
     let dir = TempDir::new().with_file("old.yaml", old).with_file("new.yaml", new);
-    rmq(["plan", "old.yaml", "new.yaml", "--fail-on", "stop", "--fail-on-unknown"]).current_dir(dir.path()).run()
+    rmq(["plan", "old.yaml", "new.yaml", "--fail-on", "outage", "--fail-on-unknown"]).current_dir(dir.path()).run()
 }
 
 #[test]

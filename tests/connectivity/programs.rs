@@ -11,7 +11,7 @@ use crate::{MANIFESTS, analyze_connectivity, apply_replacements};
 /// Returns the generated Java client for a Pod in the cluster's namespace, and the generator's warnings.
 fn generate_java_client(text: &str) -> (String, Vec<String>) {
     let report = code::program(&analyze_connectivity(text), code::language("java").unwrap(), Position::SameNamespace);
-    let warnings = report.diagnostics.iter().map(|warning| warning.message.clone()).collect();
+    let warnings = report.diagnostics.iter().map(|warning| warning.message.to_string()).collect();
     (report.value.unwrap().into_iter().map(|file| file.text).collect(), warnings)
 }
 

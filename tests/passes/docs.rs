@@ -34,8 +34,7 @@ fn with_diff_lines<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a st
 fn every_hardening_pass_has_a_section_with_a_correct_example() {
     for path in ["docs/harden.md", "docs/zh/harden.md"] {
         let page = read(path);
-        // A pass's `extent` is its trigger: a configuration setting or a hardening request.
-        for name in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()).map(|entry| entry.name) {
+        for name in post_render::ALL.iter().filter(|entry| entry.trigger.is_hardening()).map(|entry| entry.name) {
             let (above, below) =
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
             let section = below.split("\n##").next().unwrap();

@@ -119,8 +119,8 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
             output.report
         );
         assert!(output.text.contains("kind: PodDisruptionBudget"), "a PDB restarts nothing: {}", output.text);
-        // Also run each hardening pass alone. A pass's `extent` is its trigger.
-        for entry in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()) {
+        // Also run each hardening pass alone.
+        for entry in post_render::ALL.iter().filter(|entry| entry.trigger.is_hardening()) {
             let alone = run_pass(entry.name, &stream).text;
             assert_eq!(find_document(&alone, "StatefulSet"), find_document(&stream, "StatefulSet"), "{}", entry.name);
         }

@@ -52,8 +52,7 @@ fn hardening_is_idempotent_and_its_output_is_valid() {
 #[test]
 fn each_pass_is_idempotent() {
     for (name, stream) in read_input_streams() {
-        // A pass's `extent` is its trigger: a configuration setting or a hardening request.
-        for entry in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
+        for entry in post_render::ALL.iter().filter(|pass| pass.trigger.is_hardening()) {
             let once = run_pass(entry.name, &stream).text;
             assert_eq!(run_pass(entry.name, &once).text, once, "{name}: {}", entry.name);
         }

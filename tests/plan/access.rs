@@ -28,7 +28,7 @@ const ADDRESSES: [&str; 6] = ["8.8.8.8", "10.2.0.1", "10.1.200.1", "10.1.1.1", "
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Source {
-    Pod { namespace: &'static str, team: Option<&'static str>, app: Option<&'static str> },
+    Pod { namespace: &'static str, pod_group: Option<&'static str>, app: Option<&'static str> },
     Address(&'static str),
 }
 
@@ -186,7 +186,7 @@ fn the_verdict_follows_the_admitted_sources() {
         let text = plan_text(&result);
         let verdict = VERDICTS.iter().position(|verdict| text.contains(verdict)).unwrap_or(3);
         assert_eq!(verdict, expected, "{}\n{}\n{text}", json!(old), json!(new));
-        assert_eq!(worst_severity(&result) >= Some(Severity::Stop), expected < 2, "{text}");
+        assert_eq!(worst_severity(&result) >= Some(Severity::Outage), expected < 2, "{text}");
         assert!(result.not_assessed.is_empty(), "{text}");
     }
     assert!(counts.iter().all(|count| *count >= rounds / 15), "{counts:?}");
@@ -197,11 +197,11 @@ fn a_client_list_is_compared_by_what_it_admits() {
     let with_clients = |clients: &str| format!("networkPolicy: {{enabled: true, clients: [{clients}]}}\n");
     let shop = with_clients("{namespace: shop}, {cidr: 10.1.0.0/24}");
     for (new, expected) in [
-        (String::from("{}"), Severity::Stop),
-        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/24}, {namespace: '*'}"), Severity::Stop),
-        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/25}"), Severity::Stop),
-        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/16}"), Severity::Small),
-        (shop.clone() + "broker: {groups: 2}", Severity::Small),
+        (String::from("{}"), Severity::Outage),
+        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/24}, {namespace: '*'}"), Severity::Outage),
+        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/25}"), Severity::Outage),
+        (with_clients("{namespace: shop}, {cidr: 10.1.0.0/16}"), Severity::Minor),
+        (shop.clone() + "broker: {groups: 2}", Severity::Minor),
     ] {
         let result = assess(&shop, &new);
         assert!(
@@ -221,7 +221,7 @@ fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
     let server = |name: &str, program: &str| {
         workload(name, &format!("image: 'apache/rocketmq:5.5.0', command: [sh, {program}]"))
     };
-    let only_from = |role: &str, team: &str| json!({"podSelector": {"matchLabels": {"role": role}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"team": team}}}]}]});
+    let only_from = |role: &str, pod_group: &str| json!({"podSelector": {"matchLabels": {"role": role}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"team": team}}}]}]});
 
     let dashboard = workload("ui", "image: 'apacherocketmq/rocketmq-dashboard:2.1.0'");
     let [old, new] = ["a", "b"].map(|team| manifests(&[only_from("ui", team)]) + &dashboard);
@@ -247,6 +247,6 @@ fn a_helm_release_admits_the_same_clients_as_its_values() {
     let values = "networkPolicy: {enabled: true, clients: [{namespace: shop}]}";
     let release = crate::render(values).replace("managed-by: rmq", "managed-by: Helm");
     for result in [assess(&release, values), assess(values, &release)] {
-        assert!(result.plan.effects.is_empty() && result.not_assessed.is_empty(), "{}", plan_text(&result));
+        assert!(result.effects.is_empty() && result.not_assessed.is_empty(), "{}", plan_text(&result));
     }
 }

@@ -1,6 +1,6 @@
 //! `rmq plan` for upgrades from the shell scripts of older releases to the Java agent, and between agent builds.
 
-use rmq::plan::{Assessment, Severity};
+use rmq::plan::{Plan, Severity};
 
 use super::{apply_replacements, assess, plan_text, read, render, try_render, worst_severity};
 
@@ -8,7 +8,7 @@ use super::{apply_replacements, assess, plan_text, read, render, try_render, wor
 const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
 /// Asserts that every change is assessed, that the worst effect is a restart, and that the printed plan is short.
-fn assert_only_restarts(assessment: &Assessment) {
+fn assert_only_restarts(assessment: &Plan) {
     let printed = plan_text(assessment);
     assert!(assessment.not_assessed.is_empty() && assessment.unrelated == 0, "{printed}");
     assert_eq!(worst_severity(assessment), Some(Severity::Restart), "{printed}");
@@ -34,14 +34,12 @@ fn without_agent_config_map(manifests: &str) -> String {
 }
 
 #[test]
-fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed() {
-    let values =
-        read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\nprotectClaims: false\nacl: {enabled: false}\n";
-    let (old, new) = (read("tests/e2e/released/coordinator.yaml"), render(&values));
+fn an_upgrade_from_the_shell_scripts_is_not_called_harmless() {
+    let values = read("tests/e2e/values/small.yaml") + "protectClaims: false\nacl: {enabled: false}\n";
+    let (old, new) = (read("tests/e2e/released/controller.yaml"), render(&values));
     let new = new.replace("namespace: default", "namespace: upgraded").replace(".default.svc", ".upgraded.svc");
-    assert_only_restarts(&assess(&old, &new));
-    let rollback = assess(&new, &old);
-    assert!(rollback.not_assessed.is_empty(), "{}", plan_text(&rollback));
+    let plan = assess(&old, &new);
+    assert!(plan.not_assessed.iter().any(|note| note.change.contains("broker.sh")), "{}", plan_text(&plan));
 }
 
 #[test]
@@ -52,7 +50,7 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
         .replace("controller:\n", "controller:\n  replicas: 1\n");
     let old = old.replace("namespace: mq", "namespace: default").replace(".mq.svc", ".default.svc");
     let unpinned = assess(&old, &render(&values));
-    assert_eq!(worst_severity(&unpinned), Some(Severity::Refused), "{}", plan_text(&unpinned));
+    assert_eq!(worst_severity(&unpinned), Some(Severity::Rejected), "{}", plan_text(&unpinned));
     assert!(plan_text(&unpinned).contains("`protectClaims: false`"), "{}", plan_text(&unpinned));
 
     let careless = plan_text(&assess(&old, &render(&format!("{values}protectClaims: false\n"))));
@@ -70,7 +68,7 @@ fn the_upgrade_from_15b44d42_is_rejected_without_the_pin_and_only_restarts_with_
 
     let pinned = assess(&old, &render(&format!("{values}protectClaims: false\nacl: {{enabled: false}}\n")));
     assert!(pinned.not_assessed.is_empty(), "{}", plan_text(&pinned));
-    assert!(worst_severity(&pinned) < Some(Severity::Refused), "{}", plan_text(&pinned));
+    assert!(worst_severity(&pinned) < Some(Severity::Rejected), "{}", plan_text(&pinned));
 }
 
 #[test]
@@ -156,26 +154,6 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
 }
 
 #[test]
-fn only_the_released_join_script_is_equivalent_to_the_agent() {
-    let new = render("mode: standalone\nnamesrv: {join: ['old:9876']}\n");
-    // Builds old manifests whose `join` init container runs `script` instead of the Java agent, and returns whether
-    // the plan reports the change of that script as not assessed.
-    let is_script_unassessed = |script: &str| {
-        let argument = format!("        - {}\n", serde_json::Value::from(script));
-        let edits = [
-            ("- /opt/rmq-agent/run.sh", "- -c"),
-            ("        - join\n", argument.as_str()),
-            ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
-            ("        - \"-javaagent:/opt/rmq-agent/rmq-agent.jar=classes\"\n", ""),
-        ];
-        let assessment = assess(&apply_replacements(&without_agent_config_map(&new), &edits), &new);
-        assessment.not_assessed.iter().any(|change| format!("{change:?}").contains("initContainers[join].args[0]"))
-    };
-    assert!(!is_script_unassessed(&read("tests/data/plan/released-join.txt")));
-    assert!(is_script_unassessed("check-something-else"));
-}
-
-#[test]
 fn a_new_agent_build_only_restarts_pods() {
     for values in [ALL_COMPONENTS_VALUES, "mode: dledger\nacl: {enabled: false}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
@@ -208,7 +186,7 @@ fn a_rebuild_names_its_survivor_and_its_removal_warns_of_old_volumes() {
     for old in [&plain, &first] {
         let assessment = assess(old, &second);
         let printed = plan_text(&assessment);
-        assert_eq!(worst_severity(&assessment), Some(Severity::Unread), "{printed}");
+        assert_eq!(worst_severity(&assessment), Some(Severity::Unreadable), "{printed}");
         assert!(assessment.not_assessed.is_empty() && printed.contains("`rocketmq-broker-0`"), "{printed}");
     }
 
@@ -276,7 +254,7 @@ fn only_the_tag_shows_that_an_image_has_the_agent() {
         }
 
         let stale = assess(old, &in_image("5.5.0-rmq-0123456789"));
-        assert_eq!(worst_severity(&stale), Some(Severity::Stop), "{}", plan_text(&stale));
+        assert_eq!(worst_severity(&stale), Some(Severity::Outage), "{}", plan_text(&stale));
     }
 }
 
@@ -287,7 +265,7 @@ fn a_new_agent_with_the_old_image_is_an_outage() {
         let current = render(&in_image(tag));
         let forgotten =
             assess(&apply_replacements(&current, &[(&version, "abcdefabcd"), ("-secrets-", "-secrets-1")]), &current);
-        assert_eq!(worst_severity(&forgotten), Some(Severity::Stop), "{}", plan_text(&forgotten));
+        assert_eq!(worst_severity(&forgotten), Some(Severity::Outage), "{}", plan_text(&forgotten));
     }
 }
 
@@ -298,7 +276,7 @@ fn guests_and_the_dashboards_address_are_assessed() {
     assert_only_restarts(&assess(&guests("a.example"), &guests("b.example, a.example")));
     for kept in ["", "b.example", "aa.example"] {
         let removal = assess(&guests("a.example, b.example"), &guests(kept));
-        assert_eq!(worst_severity(&removal), Some(Severity::Stop), "{}", plan_text(&removal));
+        assert_eq!(worst_severity(&removal), Some(Severity::Outage), "{}", plan_text(&removal));
     }
 
     let without_agent = render("acl: {enabled: true, adminSecret: a, sync: create}\nagent: {enabled: false}");
@@ -307,6 +285,6 @@ fn guests_and_the_dashboards_address_are_assessed() {
 
     let (closed, open) =
         (render("acl: {enabled: false}"), render("acl: {enabled: false}\nconsole: {auth: {open: true}}"));
-    assert_eq!(worst_severity(&assess(&closed, &open)), Some(Severity::Stop));
+    assert_eq!(worst_severity(&assess(&closed, &open)), Some(Severity::Outage));
     assert!(plan_text(&assess(&open, &closed)).contains("only with `kubectl port-forward`"));
 }

@@ -56,7 +56,7 @@ fn every_new_lint_warning_is_in_the_plan() {
         // `plan` fails if the combination is invalid.
         let Ok(assessment) = try_assess(&old, &new) else { continue };
         // A change that Kubernetes refuses has no other effect.
-        if worst_severity(&assessment) == Some(Severity::Refused) {
+        if worst_severity(&assessment) == Some(Severity::Rejected) {
             continue;
         }
 

@@ -57,14 +57,14 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
     }
     // The config checksums and the Job's name depend on the namespace. The plan must add no other object.
     let result = assess(&by_helm, "");
-    assert!(result.plan.added == 1 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
+    assert!(result.added == 1 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
 }
 
 #[test]
 fn a_changed_field_is_detected_in_live_objects() {
     let result = assess(&render_as_live("", ""), RESTARTING_VALUES);
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
-    assert_eq!(result.plan.effects[0].changes, ["containers[broker].resources.limits.memory: 3072Mi → 8Gi"]);
+    assert_eq!(result.effects[0].changes, ["containers[broker].resources.limits.memory: 3072Mi → 8Gi"]);
 }
 
 #[test]
@@ -85,8 +85,8 @@ fn only_fields_owned_by_the_applying_field_manager_count_as_removed() {
 
 #[test]
 fn a_restart_with_unready_pods_is_an_outage() {
-    // `Severity::Stop` is an outage.
-    for (ready, severity) in [(3, Severity::Restart), (2, Severity::Stop)] {
+    // `Severity::Outage` is an outage.
+    for (ready, severity) in [(3, Severity::Restart), (2, Severity::Outage)] {
         let result =
             assess(&render_as_live("", &format!("status: {{replicas: 3, readyReplicas: {ready}}}")), RESTARTING_VALUES);
         assert_eq!(worst_severity(&result), Some(severity), "{}", plan_text(&result));
@@ -125,13 +125,9 @@ fn a_kind_missing_from_the_live_objects_is_not_compared() {
             .join("---\n")
     };
     let result = assess(&without("PodDisruptionBudget"), "");
-    assert!(result.not_compared == ["PodDisruptionBudget"] && result.plan.unknown.is_empty(), "{}", plan_text(&result));
+    assert!(result.not_compared == ["PodDisruptionBudget"] && result.unknown.is_empty(), "{}", plan_text(&result));
     let result = assess(&without("ConfigMap"), "");
-    assert!(
-        result.plan.effects.is_empty() && plan_text(&result).contains("include no ConfigMap"),
-        "{}",
-        plan_text(&result)
-    );
+    assert!(result.effects.is_empty() && plan_text(&result).contains("include no ConfigMap"), "{}", plan_text(&result));
 }
 
 #[test]
@@ -150,7 +146,7 @@ fn other_objects_in_the_namespace_decide_the_verdict() {
             other("NetworkPolicy", "deny", "spec: {podSelector: {}, policyTypes: [Egress]}")
                 + &other("NetworkPolicy", "team", team_egress),
             "{}",
-            "- metadata.labels.team",
+            "- metadata.labels.pod_group",
         ),
         ("{}", other("Service", "shop", "spec: {selector: {app: shop}}"), "commonLabels: {app: shop}", "Not assessed"),
         (
@@ -167,7 +163,7 @@ fn other_objects_in_the_namespace_decide_the_verdict() {
         ),
     ] {
         let result = assess(&(render(old) + &objects), new);
-        let is_flagged = !result.not_assessed.is_empty() || worst_severity(&result) >= Some(Severity::Stop);
+        let is_flagged = !result.not_assessed.is_empty() || worst_severity(&result) >= Some(Severity::Outage);
         assert!(is_flagged && plan_text(&result).contains(expected), "{new}: {}", plan_text(&result));
     }
 }

@@ -17,28 +17,28 @@ use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::pipeline;
-use rmq::plan::{Assessment, Severity};
+use rmq::plan::{Plan, Severity};
 use rmq::values::Input;
 
 /// Assesses the change between two texts, each values or manifests. On failure, returns the formatted diagnostics.
-fn try_assess(old: &str, new: &str) -> Result<Assessment, String> {
+fn try_assess(old: &str, new: &str) -> Result<Plan, String> {
     let mut sources = Sources::new();
     let [old, new] = [old, new].map(|text| Input::File(sources.add("values.yaml", text)));
     let report = pipeline::assess(&sources, &old, &new, &RequestedRelease::default());
     report.value.ok_or_else(|| rmq::output::concise::lines(&sources, &report.diagnostics))
 }
 
-fn assess(old: &str, new: &str) -> Assessment {
+fn assess(old: &str, new: &str) -> Plan {
     try_assess(old, new).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn plan_text(assessment: &Assessment) -> String {
-    rmq::output::assessment::text(assessment, Language::English)
+fn plan_text(assessment: &Plan) -> String {
+    rmq::output::plan::text(assessment, Language::English)
 }
 
 /// Returns the severity of the first effect, because a plan lists its effects worst first.
-fn worst_severity(assessment: &Assessment) -> Option<Severity> {
-    assessment.plan.effects.first().map(|effect| effect.severity)
+fn worst_severity(assessment: &Plan) -> Option<Severity> {
+    assessment.effects.first().map(|effect| effect.severity)
 }
 
 /// Renders values with an optional `--set-json` expression. Returns `None` if the values are invalid.

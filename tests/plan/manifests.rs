@@ -1,6 +1,6 @@
 //! Changes of third-party manifests.
 
-use rmq::plan::{Assessment, Severity};
+use rmq::plan::{Plan, Severity};
 
 use crate::{apply_replacements, assess, plan_text, worst_severity};
 
@@ -11,8 +11,24 @@ const HANDWRITTEN_MANIFESTS: &str = include_str!("../data/plan/by-hand.yaml");
 const CHART_MANIFESTS: &str = include_str!("../data/plan/chart.yaml");
 
 /// Assesses the change that these text replacements make. Also changes the config checksum, so that the Pod restarts.
-fn assess_edits(before: &str, edits: &[(&str, &str)]) -> Assessment {
+fn assess_edits(before: &str, edits: &[(&str, &str)]) -> Plan {
     assess(before, &apply_replacements(&before.replace("checksum: one", "checksum: two"), edits))
+}
+
+#[test]
+fn another_workload_is_related_only_if_it_runs_mqadmin() {
+    let cluster = render("{}");
+    for (metadata, command, is_related) in [("annotations: {note: mqadmin}", "nginx", false), ("", "mqadmin", true)] {
+        let [old, new] = [1, 2].map(|tag| {
+            format!(
+                "{cluster}---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: web, {metadata}}}\n\
+                 spec: {{selector: {{matchLabels: {{app: web}}}}, template: {{metadata: {{labels: {{app: web}}}}, \
+                 spec: {{containers: [{{name: web, image: 'nginx:{tag}', command: [{command}]}}]}}}}}}\n"
+            )
+        });
+        let plan = assess(&old, &new);
+        assert_eq!(plan.unrelated == 0, is_related, "{}", plan_text(&plan));
+    }
 }
 
 #[test]
@@ -70,7 +86,7 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
 #[test]
 fn passwords_in_third_party_manifests_are_not_printed() {
     let plan = assess_edits(HANDWRITTEN_MANIFESTS, &[("hunter2", "correct-horse")]);
-    for text in [plan_text(&plan), rmq::output::assessment::json(&plan)] {
+    for text in [plan_text(&plan), rmq::output::plan::json(&plan)] {
         assert!(["ADMIN_PASSWORD", "users.properties", "db-password"].iter().all(|name| text.contains(name)), "{text}");
         assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
     }
@@ -158,7 +174,7 @@ fn unrelated_objects_are_only_counted() {
         &apply_replacements(CHART_MANIFESTS, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]),
     );
     // The web server's Deployment and Service change, and neither belongs to RocketMQ.
-    assert_eq!((result.unrelated, result.plan.changed), (2, 2));
+    assert_eq!((result.unrelated, result.changed), (2, 2));
     assert!(plan_text(&result).starts_with("No changes in RocketMQ objects.\n"), "{}", plan_text(&result));
 }
 
@@ -321,6 +337,6 @@ fn storage_and_versions_are_assessed() {
     );
     assert!(
         !plan_text(&result).contains("kubectl delete")
-            && result.plan.effects.iter().all(|effect| effect.commands.is_empty())
+            && result.effects.iter().all(|effect| effect.commands.is_empty())
     );
 }

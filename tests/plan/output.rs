@@ -11,7 +11,7 @@ fn markdown_marks_an_unassessed_change_with_a_question_mark() {
     let result = assess("{}", &format!("patches: [{patch}]"));
     let expected = "❓ **1 change is not assessed: its effect is unknown.**\n\n- Not assessed:\n  ```text\n  \
                     Service rocketmq-console\n    + trafficDistribution\n  ```\n";
-    assert_eq!(output::assessment::markdown(&result, Language::English), expected);
+    assert_eq!(output::plan::markdown(&result, Language::English), expected);
 }
 
 #[test]
@@ -22,11 +22,7 @@ fn free_form_values_that_may_hold_secrets_are_never_printed() {
         )
     };
     let result = assess(&values("hunter2"), &values("correct-horse"));
-    for text in [
-        plan_text(&result),
-        output::assessment::markdown(&result, Language::English),
-        output::assessment::json(&result),
-    ] {
+    for text in [plan_text(&result), output::plan::markdown(&result, Language::English), output::plan::json(&result)] {
         assert!(["audit", "env[A]", "annotations.b", "args[-Dc]"].iter().all(|name| text.contains(name)), "{text}");
         assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
     }
@@ -43,9 +39,9 @@ fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
         command.args(["plan", "examples/minimal.yaml", &new]).args(flags).output().unwrap().status.code()
     };
     let (unassessed, restart_only) = ("broker: {extraEnv: [{name: A, value: b}]}", "timezone: Asia/Shanghai");
-    assert_eq!(exit_code(unassessed, &["--fail-on", "stop"]), Some(0));
+    assert_eq!(exit_code(unassessed, &["--fail-on", "outage"]), Some(0));
     assert_eq!(exit_code(unassessed, &["--fail-on-unknown"]), Some(1));
-    assert_eq!(exit_code(restart_only, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
+    assert_eq!(exit_code(restart_only, &["--fail-on", "outage", "--fail-on-unknown"]), Some(0));
     assert_eq!(exit_code(restart_only, &["--fail-on", "restart"]), Some(1));
     // The restart that `restart_only` causes reaches the first group of levels, but not the second.
     for (levels, expected) in [("small minor behind orphaned", 1), ("outage refused rejected unread unreadable", 0)] {

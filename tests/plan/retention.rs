@@ -29,7 +29,7 @@ fn losing_the_agents_cleaner_is_a_loss_in_every_mode() {
         let result = assess(&format!("{keeping}{DELETING}"), &keeping);
         let text = plan_text(&result);
         assert!(result.not_assessed.is_empty() && text.contains("Delete the consumer groups"), "{mode}: {text}");
-        assert!(worst_severity(&result) < Some(Severity::Refused), "{mode}: {text}");
+        assert!(worst_severity(&result) < Some(Severity::Rejected), "{mode}: {text}");
     }
 }
 
@@ -37,8 +37,8 @@ fn losing_the_agents_cleaner_is_a_loss_in_every_mode() {
 fn with_the_agents_cleaner_neither_traffic_nor_retention_is_a_loss() {
     for (new, severity, expected) in [
         ("broker: {config: {fileReservedTime: 1}}", Severity::Restart, "read again for 1 hours instead of 72"),
-        ("traffic: {perSecond: 1000}", Severity::Behind, "drops from about 378 hours to about 4 hours"),
-        ("traffic: {perSecond: 5000}", Severity::Stop, "drops from about 378 hours to about 45 minutes"),
+        ("traffic: {perSecond: 1000}", Severity::Orphaned, "drops from about 378 hours to about 4 hours"),
+        ("traffic: {perSecond: 5000}", Severity::Outage, "drops from about 378 hours to about 45 minutes"),
     ] {
         let result = assess("traffic: {perSecond: 10}", new);
         let text = plan_text(&result);
@@ -102,14 +102,14 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
     // Stating the traffic changes no object. It only shows that the volumes were too small all along.
     let stated = assess(DELETING, &overloaded);
     assert!(
-        plan_text(&stated).starts_with("New lint warning RMQ608") && worst_severity(&stated) < Some(Severity::Stop)
+        plan_text(&stated).starts_with("New lint warning RMQ608") && worst_severity(&stated) < Some(Severity::Outage)
     );
     // From 19Gi to 20Gi, the derived deletion batch grows from one file to two. From 50Gi, the volume shrinks.
     // Kubernetes rejects both changes, so neither may be reported as a loss of messages.
     for (old_size, new_size) in [("19Gi", "20Gi"), ("50Gi", "20Gi")] {
         let [old, new] =
             [old_size, new_size].map(|size| traffic_values(1000, &format!("persistence: {{size: {size}}}")));
-        assert_eq!(worst_severity(&assess(&old, &new)), Some(Severity::Refused), "{new}");
+        assert_eq!(worst_severity(&assess(&old, &new)), Some(Severity::Rejected), "{new}");
     }
 }
 
@@ -135,7 +135,7 @@ fn a_longer_retention_is_harmless_only_if_the_volume_holds_it() {
 }
 
 /// Each row is `(messages per second, old broker fields, new broker fields, worst severity, text in the first line)`.
-/// `Severity::Stop` is an outage.
+/// `Severity::Outage` is an outage.
 #[test]
 fn the_deletion_keys_are_assessed() {
     let (no_forced_deletion, batch) = ("config: {cleanFileForciblyEnable: false}", "config: {deleteFileBatchMax: 1}");
@@ -144,7 +144,7 @@ fn the_deletion_keys_are_assessed() {
         (1, batch, "", Severity::Restart, "Brokers restart"),
         (1, "", "config: {deleteFileBatchMax: 10}", Severity::Loss, "deletes 59% of its messages at once"),
         (1, "", no_forced_deletion, Severity::Restart, "rejects new messages until old ones expire"),
-        (1000, "", no_forced_deletion, Severity::Stop, "brokers then reject messages"),
+        (1000, "", no_forced_deletion, Severity::Outage, "brokers then reject messages"),
         (1, no_forced_deletion, "", Severity::Loss, "deletes its oldest messages"),
     ] {
         let result = assess(&traffic_values(per_second, old), &traffic_values(per_second, new));
@@ -160,10 +160,10 @@ fn adding_the_derived_deletion_batch_size_restarts_no_broker() {
     let old = apply_replacements(&render(DELETING), &[("    deleteFileBatchMax=2\n", "")]);
     let result = assess(&old, DELETING);
     let text = plan_text(&result);
-    assert!(result.restarts.is_empty() && result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{text}");
+    assert!(result.restarts.is_empty() && result.not_assessed.is_empty() && result.effects.len() == 1, "{text}");
     assert!(text.contains("takes effect only at their next restart") && text.contains("10 → 2"), "{text}");
     let result = assess(&old, "broker: {deleteUnconsumed: true, config: {enablePropertyFilter: true}}");
-    assert!(result.not_assessed.is_empty() && result.plan.effects.len() == 1, "{}", plan_text(&result));
+    assert!(result.not_assessed.is_empty() && result.effects.len() == 1, "{}", plan_text(&result));
     assert_eq!(result.restarts, ["StatefulSet rocketmq-broker"]);
 }
 
@@ -173,8 +173,8 @@ fn a_larger_volume_size_is_rejected_with_a_link_to_the_guide() {
         let result =
             assess(&traffic_values(1000, ""), &traffic_values(1000, &format!("persistence: {{size: {size}}}")));
         let text = plan_text(&result);
-        let effects: Vec<_> = result.plan.effects.iter().map(|effect| (effect.severity, effect.guide)).collect();
-        assert_eq!(effects, [(Severity::Refused, Some("grow-volume.md"))], "{text}");
+        let effects: Vec<_> = result.effects.iter().map(|effect| (effect.severity, effect.guide)).collect();
+        assert_eq!(effects, [(Severity::Rejected, Some("grow-volume.md"))], "{text}");
         assert!(result.restarts.is_empty() && result.not_assessed.is_empty(), "{text}");
         assert!(text.contains("expand the PVCs first"), "{text}");
     }

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use rmq::diagnostic::source::Sources;
-use rmq::plan::{self, Assessment, Side};
+use rmq::plan::{self, Plan, Side};
 use serde_json::Value;
 use support::sweep;
 
@@ -17,21 +17,21 @@ const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 
 /// Returns why `plan` calls a mutation harmless, or `NO VERDICT` if `plan` did not notice it. Returns `None` if the
 /// mutation is not assessed or causes more than a restart.
-fn harmless_verdict(result: &Assessment) -> Option<String> {
+fn harmless_verdict(result: &Plan) -> Option<String> {
     if !result.not_assessed.is_empty() {
         return None;
     }
     let distinct_reasons: BTreeSet<&str> =
         result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
     let reasons = distinct_reasons.into_iter().collect::<Vec<_>>().join("; ");
-    if result.plan.effects.is_empty() {
+    if result.effects.is_empty() {
         return Some(if reasons.is_empty() { "NO VERDICT".to_owned() } else { reasons });
     }
     if reasons.is_empty() || result.restarts.is_empty() {
         return None;
     }
     // The restarts are the only effects if the effects list each restarting workload once, and no other object.
-    let affected_objects = || result.plan.effects.iter().flat_map(|effect| &effect.objects);
+    let affected_objects = || result.effects.iter().flat_map(|effect| &effect.objects);
     let is_only_restart = affected_objects().all(|object| result.restarts.contains(object))
         && affected_objects().count() == result.restarts.len();
     is_only_restart.then(|| format!("restart only: {reasons}"))

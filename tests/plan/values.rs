@@ -22,15 +22,15 @@ fn changes_match_the_case_file() {
         let old = lines.next().unwrap().strip_prefix("- ").unwrap();
         let new = lines.next().unwrap().strip_prefix("+ ").unwrap();
         let result = try_assess(old, new).unwrap_or_else(|error| panic!("{title}: {error}"));
-        let chinese = output::assessment::text(&result, Language::Chinese);
-        for effect in &result.plan.effects {
+        let chinese = output::plan::text(&result, Language::Chinese);
+        for effect in &result.effects {
             // The Chinese plan must translate every English message.
             assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
-            assert!(effect.commands.is_empty() && !plan_text(&result).contains("kubectl delete"), "{title}");
+            assert!(!plan_text(&result).contains("kubectl delete"), "{title}");
         }
         write!(regenerated, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap())
             .unwrap();
-        for effect in &result.plan.effects {
+        for effect in &result.effects {
             writeln!(regenerated, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
         }
     }
@@ -62,11 +62,11 @@ fn ordinary_changes_are_assessed() {
         let rendered = crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}"));
         let result = assess(base, &rendered);
         // A rolling restart stops producers in modes without failover. Any other effect that is worse than minor
-        // (`Severity::Small`) is a false alarm.
-        let is_alarm = result.plan.effects.iter().any(|effect| {
+        // (`Severity::Minor`) is a false alarm.
+        let is_alarm = result.effects.iter().any(|effect| {
             let is_rollout =
                 effect.objects.iter().all(|object| result.restarts.contains(object)) && !effect.changes.is_empty();
-            effect.severity > Severity::Small && !is_rollout
+            effect.severity > Severity::Minor && !is_rollout
         });
         if !result.not_assessed.is_empty() || is_alarm {
             failures.push(format!("{base} with {change}:\n{}", plan_text(&result)));
@@ -119,8 +119,8 @@ fn a_cluster_document_is_expanded_among_the_other_objects() {
     let deny =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {podSelector: {}}\n";
     let result = assess(&format!("{cluster}{web}"), &format!("{cluster}{web}{deny}"));
-    // The deny-all policy selects the Pods of the expanded cluster, which causes an outage (`Severity::Stop`).
-    assert_eq!(worst_severity(&result), Some(Severity::Stop), "{}", plan_text(&result));
+    // The deny-all policy selects the Pods of the expanded cluster, which causes an outage (`Severity::Outage`).
+    assert_eq!(worst_severity(&result), Some(Severity::Outage), "{}", plan_text(&result));
 }
 
 /// RMQ064 reports that the old and the new input do not describe the same RocketMQ cluster.
@@ -143,7 +143,7 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
     let is_new_policy = |object: &&str| object.contains("kind: NetworkPolicy") && object.contains("broker-g1");
     let policy = new.split("---\n").find(is_new_policy).unwrap();
     let edited = apply_replacements(&new, &[(policy, &policy.replace("shop", "other"))]);
-    assert_eq!(worst_severity(&assess(&old, &edited)), Some(Severity::Stop));
+    assert_eq!(worst_severity(&assess(&old, &edited)), Some(Severity::Outage));
 
     for (selector, admits_the_same) in [
         ("{matchLabels: {app.kubernetes.io/component: broker}}", true),
@@ -159,7 +159,7 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
         );
         let assessment = assess(&format!("{old}{other}"), &format!("{new}{other}"));
         assert_eq!(
-            worst_severity(&assessment) < Some(Severity::Stop),
+            worst_severity(&assessment) < Some(Severity::Outage),
             admits_the_same,
             "{selector}: {}",
             plan_text(&assessment)
@@ -170,7 +170,7 @@ fn the_policy_of_a_new_group_is_harmless_only_if_it_admits_the_same_clients() {
 #[test]
 fn removing_the_only_route_of_the_proxies_is_an_outage() {
     let result = assess("proxy: {enabled: true, gateway: {host: mq.example.com, name: a}}", "proxy: {enabled: true}");
-    assert_eq!(worst_severity(&result), Some(Severity::Stop), "{}", plan_text(&result));
+    assert_eq!(worst_severity(&result), Some(Severity::Outage), "{}", plan_text(&result));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! `rmq plan` on changes to the rules that spread Pods across zones.
 
-use rmq::plan::{Assessment, Severity};
+use rmq::plan::{Plan, Severity};
 
 use crate::live::render_as_live;
 use crate::{assess, plan_text, worst_severity};
@@ -47,12 +47,12 @@ fn live_cluster(node_zones: &str, broker_nodes: [usize; 3]) -> String {
 }
 
 /// Returns the reasons why the changes of a workload are not assessed.
-fn unknown_reasons(result: &Assessment, workload: &str) -> String {
+fn unknown_reasons(result: &Plan, workload: &str) -> String {
     let notes = result.not_assessed.iter().filter(|note| note.object.ends_with(workload));
     notes.filter_map(|note| note.reason.as_deref()).collect()
 }
 
-fn assert_only_restarts(result: &Assessment) {
+fn assert_only_restarts(result: &Plan) {
     let text = plan_text(result);
     assert!(result.not_assessed.is_empty() && !text.contains(WEAKER_SPREAD_PHRASE), "{text}");
     assert_eq!(worst_severity(result), Some(Severity::Restart), "{text}");
@@ -106,8 +106,8 @@ fn live_pods_and_nodes_decide_whether_the_rollout_stalls() {
         (live_cluster("---", [0, 1, 2]), "zones: 3", "no node has the label"),
     ] {
         let result = assess(&old, new);
-        let is_stall = |severity, guide| severity == Severity::Stop && guide == Some("zones.md");
-        let mut effects = result.plan.effects.iter().filter(|effect| is_stall(effect.severity, effect.guide));
+        let is_stall = |severity, guide| severity == Severity::Outage && guide == Some("zones.md");
+        let mut effects = result.effects.iter().filter(|effect| is_stall(effect.severity, effect.guide));
         assert!(effects.any(|effect| effect.message.contains(expected)), "{new}: {}", plan_text(&result));
     }
     let result = assess(&live_cluster("abc-", [0, 1, 3]), "zones: 3");

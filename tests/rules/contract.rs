@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use rmq::diagnostic::Message;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
 use rmq::lint::{CODES, MODEL_RULES};
@@ -127,13 +128,13 @@ fn findings_are_well_formed() {
 pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
-    for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
+    for text in finding.notes.iter().chain([&finding.message]).map(Message::as_str).chain([help]) {
         let has_valid_start =
             text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
         let starts_with_proper_noun =
             ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
         // Notes and help may start with a proper noun, but the message may not.
-        let is_note_or_help = text != finding.message;
+        let is_note_or_help = text != finding.message.as_str();
         let has_allowed_capital = starts_with_proper_noun && is_note_or_help;
         assert!(has_valid_start || has_allowed_capital, "{case}: begins with a capital: {text}");
         assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");

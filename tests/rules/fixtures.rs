@@ -99,7 +99,7 @@ fn suggested_edits_are_valid_values_and_resolve_their_findings() {
             let path = format!("{}/{name}", rule_directory(rule));
             for finding in outcome.diagnostics.iter() {
                 let Some(edit) = finding.edit() else { continue };
-                let assignment = format!("{}={}", edit.field, edit.value);
+                let assignment = format!("{}={}", edit.field, edit.value());
                 for after in render(&name, &read(&path), Some(&assignment), &[]).diagnostics.iter() {
                     let is_rejected = [code::UNKNOWN_KEY, code::WRONG_TYPE].contains(&after.code);
                     let remains = after.message == finding.message;

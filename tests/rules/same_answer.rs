@@ -164,8 +164,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     if cluster.patches.is_empty() {
         other_setups.push(("page", Setup::from(&cluster)));
     }
-    // `teams` holds the Pods of each broker group.
-    let first_broker_pod = model.brokers[0].teams[0].pods[0].clone();
+    let first_broker_pod = model.brokers[0].pod_groups[0].pods[0].clone();
     let mut differences = Vec::new();
     for failure in [
         Failure::OneNode,

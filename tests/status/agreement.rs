@@ -109,8 +109,8 @@ impl Failed {
         let mut sources = Sources::new();
         let [old, new] =
             [live.as_str(), "broker: {podAnnotations: {a: b}}"].map(|text| Input::File(sources.add("a.yaml", text)));
-        let plan = pipeline::assess(&sources, &old, &new, &RequestedRelease::default()).value.unwrap().plan;
-        plan.effects[0].severity < Severity::Stop
+        let plan = pipeline::assess(&sources, &old, &new, &RequestedRelease::default()).value.unwrap();
+        plan.effects[0].severity < Severity::Outage
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::builder::{PossibleValue, PossibleValuesParser};
+use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, live, paths, string_arg};
@@ -22,7 +22,7 @@ pub(super) const COMMAND: Subcommand = Subcommand {
 Examples:
   git show HEAD:values.yaml | {program} plan - values.yaml
   {program} plan --live -n mq values.yaml
-  {program} plan old.yaml new.yaml --fail-on stop --fail-on-unknown      for CI
+  {program} plan old.yaml new.yaml --fail-on outage --fail-on-unknown    for CI
 
 Each file can be values, or manifests from any chart. The first output line shows the worst effect and whether any change was not assessed.
 
@@ -38,7 +38,6 @@ fn define(command: Command) -> Command {
         paths::mark_input_file(Arg::new(name).value_name(value_name).help(help))
     };
     let fail_on_help = "Exit with code 1 if any effect has this severity or higher";
-    let levels = Severity::ALL.iter().map(|level| PossibleValue::new(flag_value(*level)).alias(level.as_str()));
     let command = command.args(live::args("Read OLD from the running cluster, with your kubectl"));
     command.args([
         input_arg("old", "OLD", "Current state of the cluster: values or manifests, or - for stdin"),
@@ -46,26 +45,9 @@ fn define(command: Command) -> Command {
         flags::option("name", "NAME", "Name of the cluster, if it is not set in the values"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output_format("FORMAT", &["text", "markdown", "json"], "Output format"),
-        flags::option("fail-on", "SEVERITY", fail_on_help).value_parser(PossibleValuesParser::new(levels)),
+        flags::option("fail-on", "SEVERITY", fail_on_help).value_parser(PossibleValuesParser::new(Severity::NAMES)),
         flags::switch("fail-on-unknown", "Exit with code 1 if any change could not be assessed"),
     ])
-}
-
-/// Returns the name of a severity in `--fail-on`. The flag also accepts the name that the JSON output uses.
-fn flag_value(severity: Severity) -> &'static str {
-    match severity {
-        Severity::Small => "minor",
-        Severity::Behind => "orphaned",
-        Severity::Stop => "outage",
-        Severity::Refused => "rejected",
-        Severity::Unread => "unreadable",
-        Severity::Clients | Severity::Restart | Severity::Loss => severity.as_str(),
-    }
-}
-
-/// Parses a `--fail-on` value: either the name from `flag_value` or the name in the JSON output.
-fn parse_severity(name: &str) -> Option<Severity> {
-    Severity::ALL.iter().copied().find(|level| flag_value(*level) == name).or_else(|| Severity::parse(name))
 }
 
 /// Returns a usage error unless there is exactly one source of OLD, and stdin is read at most once.
@@ -105,17 +87,16 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     for one_input in session.inputs.chunks(1) {
         inputs::warn_if_all_empty(session, one_input);
     }
-    let mut assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
-    assessment.add_denied_kinds(&denied_kinds);
-    let plan = &assessment.plan;
-    let fail_on = string_arg(matches, "fail-on").and_then(parse_severity);
+    let mut plan = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
+    plan.add_denied_kinds(&denied_kinds);
+    let fail_on = string_arg(matches, "fail-on").and_then(Severity::parse);
     let reaches_threshold =
         fail_on.is_some_and(|threshold| plan.effects.iter().any(|effect| effect.severity >= threshold));
-    let fails_on_unknown = matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty();
+    let fails_on_unknown = matches.get_flag("fail-on-unknown") && !plan.not_assessed.is_empty();
     session.has_failing_findings = reaches_threshold || fails_on_unknown;
     io::write_stdout(&match string_arg(matches, "output") {
-        Some("json") => output::assessment::json(&assessment),
-        Some("markdown") => output::assessment::markdown(&assessment, io::language()),
-        _ => output::assessment::text(&assessment, io::language()),
+        Some("json") => output::plan::json(&plan),
+        Some("markdown") => output::plan::markdown(&plan, io::language()),
+        _ => output::plan::text(&plan, io::language()),
     })
 }

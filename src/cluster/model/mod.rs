@@ -19,13 +19,13 @@ pub type Known<T> = Result<T, Message>;
 #[derive(Clone, Debug)]
 pub struct Model {
     /// The kind of input that the model was built from: values or manifests.
-    pub(crate) road: ModelSource,
+    pub(crate) source: ModelSource,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
     pub(crate) accepts_data_loss: bool,
     /// The number of name servers in each cluster.
     pub(crate) name_servers: Vec<Fact<u32>>,
     /// The name server Pods, with one `PodGroup` for each set of name servers.
-    pub(crate) registries: Vec<PodGroup>,
+    pub(crate) name_server_groups: Vec<PodGroup>,
     /// The controllers that elect masters.
     pub(crate) controllers: Vec<Controllers>,
     /// The brokers, in sets that share their settings.
@@ -68,7 +68,7 @@ pub(crate) struct Controllers {
     /// The kind of volume that stores the Raft log.
     pub(crate) store: Known<Fact<PersistenceType>>,
     /// The controller Pods.
-    pub(crate) team: PodGroup,
+    pub(crate) pod_group: PodGroup,
 }
 
 /// A group of Pods that are replicas of each other.
@@ -106,7 +106,7 @@ impl PodGroup {
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The proxy Pods. Their names are placeholders, because a Deployment generates the real ones.
-    pub(crate) team: PodGroup,
+    pub(crate) pod_group: PodGroup,
     /// The node that external clients connect to, if their address belongs to exactly one node.
     pub entrance: Option<String>,
 }
@@ -139,9 +139,9 @@ pub struct Brokers {
     /// How the brokers are exposed to external clients.
     pub(crate) exposure: Exposure,
     /// The Pods of each broker group. If a group spans several `Brokers` values, only one of them lists the group.
-    pub teams: Vec<PodGroup>,
-    /// The reason why the broker groups could not be determined. If set, `teams` is empty.
-    pub(crate) unknown_teams: Option<Message>,
+    pub pod_groups: Vec<PodGroup>,
+    /// The reason why the broker groups could not be determined. If set, `pod_groups` is empty.
+    pub(crate) unknown_reason: Option<Message>,
     /// The write quorum: how many replicas must store a message before it is acknowledged.
     pub(crate) acknowledged: Known<WriteQuorum>,
 }
@@ -158,7 +158,7 @@ pub(crate) struct WriteQuorum {
 impl Brokers {
     /// Returns the Pods of each broker group, or the reason why they are unknown.
     pub(crate) fn known_pod_groups(&self) -> Known<&[PodGroup]> {
-        let Self { teams: pod_groups, unknown_teams: unknown_reason, .. } = self;
+        let Self { pod_groups, unknown_reason, .. } = self;
         match unknown_reason {
             Some(reason) => Err(reason.clone()),
             None => Ok(pod_groups.as_slice()),

@@ -10,11 +10,10 @@ impl From<&Cluster> for Model {
     fn from(cluster: &Cluster) -> Self {
         let has_name_servers = !cluster.shares_name_servers();
         Self {
-            // `road` is the kind of input, and `registries` holds the name server Pods.
-            road: ModelSource::Values,
+            source: ModelSource::Values,
             accepts_data_loss: *cluster.accepts_data_loss,
             name_servers: Vec::from_iter(has_name_servers.then(|| cluster.name_servers.replicas.clone())),
-            registries: Vec::from_iter(has_name_servers.then(|| name_server_pods(cluster))),
+            name_server_groups: Vec::from_iter(has_name_servers.then(|| name_server_pods(cluster))),
             controllers: cluster.controllers.iter().map(|resolved| model_controllers(cluster, resolved)).collect(),
             brokers: vec![model_brokers(cluster)],
             proxies: cluster.proxies.iter().map(|resolved| model_proxies(cluster, resolved)).collect(),
@@ -45,8 +44,8 @@ fn model_brokers(cluster: &Cluster) -> Brokers {
         advertised: Ok(advertised_address_kind(cluster)),
         exposure: *cluster.external.exposure,
         // The Pods of each broker group, and the write quorum.
-        teams: cluster.groups.iter().map(|group| broker_pods(cluster, group)).collect(),
-        unknown_teams: None,
+        pod_groups: cluster.groups.iter().map(|group| broker_pods(cluster, group)).collect(),
+        unknown_reason: None,
         acknowledged: Ok(WriteQuorum::from(cluster)),
     }
 }
@@ -92,7 +91,7 @@ fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxie
     let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None };
     let pod_group = apply_node_selector(pod_group, &proxies.process);
     let entry_node = only_node.map(|node| node.name.value.clone());
-    Proxies { team: pod_group, entrance: entry_node }
+    Proxies { pod_group: pod_group, entrance: entry_node }
 }
 
 /// Returns true if `broker.antiAffinity` is `required`. The setting also applies to the controllers.
@@ -164,7 +163,7 @@ fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controller
     Controllers {
         replicas: controllers.replicas.clone(),
         store: Ok(persistence.with(persistence.r#type)),
-        team: pod_group,
+        pod_group: pod_group,
     }
 }
 

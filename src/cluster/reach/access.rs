@@ -18,7 +18,7 @@ use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
 #[derive(Clone, Debug)]
 pub struct Access {
     /// Whether the cluster was described by values or by manifests.
-    pub(crate) road: ModelSource,
+    pub(crate) source: ModelSource,
     /// The release name and the namespace.
     pub release: Release,
     /// RocketMQ's `brokerClusterName`.
@@ -70,7 +70,7 @@ impl From<&Cluster> for Access {
         });
         Self {
             // The kind of input.
-            road: ModelSource::Values,
+            source: ModelSource::Values,
             release: cluster.release.clone(),
             cluster_name: cluster.cluster_name.clone(),
             cluster_domain: cluster.cluster_domain.clone(),

@@ -180,7 +180,7 @@ impl Access {
 
     /// Returns the verdict, reason and remedy when the brokers' advertised addresses are reachable only from Pods.
     fn internal_address_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
-        let input_kind = self.road;
+        let input_kind = self.source;
         match (input_kind, position.is_in_cluster()) {
             (ModelSource::Values, true) => (Verdict::Works, reasons::ADVERTISES_POD_FQDNS, None),
             (ModelSource::Values, false) => {
@@ -203,7 +203,7 @@ impl Access {
         }
         let uses_load_balancer = *self.external.exposure == Exposure::LoadBalancer;
         let lacks_address = |endpoint: &Endpoint| endpoint.role == Role::Broker && endpoint.outside.is_none();
-        let input_kind = self.road;
+        let input_kind = self.source;
         if input_kind == ModelSource::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
                 (Works, reasons::ADVERTISES_POD_FQDNS, None)

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{ResolveInput, resolve_section};
 use crate::cluster::secrets::{ADMINISTRATOR, GeneratedSecret};
 use crate::cluster::{Cluster, Fact, Process, Role, naming};
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Message, code, msg};
 use crate::rocketmq::Version;
 use crate::values::{AccessRule, Acl, SyncMode, User};
 
@@ -44,20 +44,26 @@ fn unstated_open_cluster(input: &ResolveInput<'_>, version: Version) -> Option<D
     if version < Version::FIRST_WITH_ACL {
         let message =
             msg!("the default ACL needs RocketMQ {} or later, but the version is {}", Version::FIRST_WITH_ACL, version);
-        let help = "set `acl.enabled: false` to run an open cluster, and restrict it with `networkPolicy`";
+        let help = msg!(
+            "set `{}` to run an open cluster, and restrict it with `networkPolicy`",
+            Edit::set("acl.enabled", false)
+        );
         return Some(error("version", message).help(help));
     }
     if !input.values.acl.admin_secret.is_empty() {
         return None;
     }
     if !input.values.agent.enabled {
-        let help = "set `acl.enabled: false` to run an open cluster. For ACL without the agent, name every Secret, and \
-                    set `acl.sync` to `create`";
+        let help = msg!(
+            "set `{}` to run an open cluster. For ACL without the agent, name every Secret, and \
+                    set `acl.sync` to `create`",
+            Edit::set("acl.enabled", false)
+        );
         return Some(error("agent.enabled", msg!("the default ACL needs the agent")).help(help));
     }
     let fields = ["config", "configUnchecked"].map(|map| MANUAL_ACL_KEYS.map(|key| format!("broker.{map}.{key}")));
     let field = fields.as_flattened().iter().find(|field| input.loaded.is_set(field))?;
-    let help = "set `acl.enabled: false` to leave ACL to your own config, or remove this key";
+    let help = msg!("set `{}` to leave ACL to your own config, or remove this key", Edit::set("acl.enabled", false));
     Some(error(field, msg!("`{}` conflicts with the default ACL", field)).help(help))
 }
 

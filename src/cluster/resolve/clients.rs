@@ -2,7 +2,7 @@
 
 use super::ResolveInput;
 use crate::cluster::Fact;
-use crate::diagnostic::{Diagnostics, code, msg};
+use crate::diagnostic::{Diagnostics, Edit, code, msg};
 use crate::k8s::cidr::Cidr;
 use crate::values::AllowedClient;
 
@@ -36,7 +36,10 @@ pub(super) fn check_clients(input: &ResolveInput<'_>, diagnostics: &mut Diagnost
     if policy.enabled == Some(false) {
         if !policy.clients.is_empty() {
             let message = "`networkPolicy.clients` is ignored: every source can connect";
-            diagnostics.push(list.warning(code::IGNORED_KEY, message).help("set `networkPolicy.enabled: true`"));
+            diagnostics.push(
+                list.warning(code::IGNORED_KEY, message)
+                    .help(msg!("set `{}`", Edit::set("networkPolicy.enabled", true))),
+            );
         }
         return;
     }
@@ -69,6 +72,6 @@ fn check_client(input: &ResolveInput<'_>, field: &str, client: &AllowedClient, d
     if client.proxies_only && !input.values.proxy.enabled {
         let message = "these clients may use only the proxies, but the cluster has none";
         let error = input.invalid_value(&format!("{field}.proxiesOnly"), message);
-        diagnostics.push(error.help("set `proxy.enabled: true`, or remove `proxiesOnly`"));
+        diagnostics.push(error.help(msg!("set `{}`, or remove `proxiesOnly`", Edit::set("proxy.enabled", true))));
     }
 }

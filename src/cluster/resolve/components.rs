@@ -80,7 +80,8 @@ pub(super) fn proxies(
         remoting_host: external_address.as_ref().map_or_else(service_fqdn, |external| external.address.clone()),
         entrance: external_address,
         config: config_entries(input, "proxy.config", &proxy.config),
-        ingress: (!proxy.ingress.host.is_empty()).then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
+        ingress: (!proxy.ingress.host.is_empty())
+            .then(|| input.field_fact("proxy.ingress.host", proxy.ingress.clone())),
         gateway: platform::gateway(input, Role::Proxy, &proxy.gateway),
     })
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{RequestedRelease, ResolveInput};
 use crate::cluster::config::{MIXED_TOPICS_KEY, SHARED_LIMITS};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Message, code, msg};
 use crate::rocketmq::keys::ConfigFile;
 use crate::rocketmq::ports;
 use crate::values::ServiceType;
@@ -27,7 +27,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         let field = input.field_fact(&format!("topics[{index}].type"), ());
         let reason = msg!("the brokers reject mixed topics");
         if cluster.keys.table.broker_key(MIXED_TOPICS_KEY).is_none() {
-            diagnostics.push(conflict(&field, "version", reason).help("set `version: 5.5.0`"));
+            diagnostics.push(conflict(&field, "version", reason).help(msg!("set `{}`", Edit::set("version", "5.5.0"))));
         } else if cluster.brokers.config_switch(MIXED_TOPICS_KEY) == Some(false) {
             diagnostics
                 .push(conflict(&field, "broker.config.enableMixedMessageType", reason).help("remove one of them"));
@@ -45,7 +45,7 @@ fn check_shared_name_servers(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     if cluster.has_embedded_controllers() {
         let error = conflict(replicas, "controller.placement", msg!("the controllers would have no Pods"));
-        diagnostics.push(error.help(msg!("set `{}`", "controller.placement: own")));
+        diagnostics.push(error.help(msg!("set `{}`", Edit::set("controller.placement", "own"))));
     }
     let note = "name servers merge the routes of brokers and clusters that have the same name";
     if cluster.release.name == RequestedRelease::DEFAULT_NAME {
@@ -102,6 +102,6 @@ fn check_proxies(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     {
         let error = port
             .error(code::CONTRADICTION, "`proxy.remotingPort` must differ from the gRPC port and from `metrics.port`");
-        diagnostics.push(error.help(msg!("set `{}`", "proxy.remotingPort: 8080")));
+        diagnostics.push(error.help(msg!("set `{}`", Edit::set("proxy.remotingPort", 8080))));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::ResolveInput;
 use crate::cluster::{Fact, Image, image_reference};
-use crate::diagnostic::{Diagnostic, code, msg};
+use crate::diagnostic::{Diagnostic, Edit, code, msg};
 use crate::rocketmq::{self, Version};
 
 /// Reports an image tag that contradicts `version`. The RocketMQ directory in the image is named after the version, so
@@ -19,8 +19,8 @@ pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version
         .error(code::CONTRADICTION, message)
         .label(version.location, "`version` is set here");
     Some(error.help(msg!(
-        "set `version: {}`, or set `image.home` if the image has RocketMQ in another directory",
-        tag_version
+        "set `{}`, or set `image.home` if the image has RocketMQ in another directory",
+        Edit::set("version", tag_version)
     )))
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{Cluster, Fact, Role};
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Message, code, msg, nearest};
 use crate::k8s::mesh;
 use crate::values::{Gateway, Probes, StringMap, Workload};
 use crate::yaml::{Node, Value};
@@ -111,7 +111,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
         check_gateway(input, Role::Console, &input.values.console.gateway, diagnostics);
         if console.has_sessions() && console.gateway.as_ref().is_some_and(|gateway| gateway.create_route) {
             let message = "logins fail unless the Gateway sends each browser to one RocketMQ Dashboard replica";
-            let help = "set `console.replicas: 1`, or configure sticky sessions in your Gateway";
+            let help = msg!("set `{}`, or configure sticky sessions in your Gateway", Edit::set("console.replicas", 1));
             diagnostics.push(console.replicas.warning(code::CONTRADICTION, message).help(help));
         }
     }
@@ -138,7 +138,7 @@ fn check_autoscaling(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &
     let Some(maximum) = input.values.proxy.autoscaling.max_replicas else {
         if input.values.proxy.autoscaling.min_replicas.is_some() {
             let message = msg!("`{}` is missing the required field `{}`", section.field, "maxReplicas");
-            let help = msg!("set `{}: {}` or more", "proxy.autoscaling.maxReplicas", *proxies.replicas);
+            let help = msg!("set `{}` or more", Edit::set("proxy.autoscaling.maxReplicas", *proxies.replicas));
             diagnostics.push(section.error(code::INVALID_VALUE, message).help(help));
         }
         return;
@@ -146,12 +146,12 @@ fn check_autoscaling(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &
     let field = input.field_fact("proxy.autoscaling.maxReplicas", ());
     if maximum < *proxies.replicas {
         let error = conflict(&field, &proxies.replicas.field, msg!("the maximum is below the minimum"));
-        diagnostics.push(error.help(msg!("set `{}: {}` or more", field.field, *proxies.replicas)));
+        diagnostics.push(error.help(msg!("set `{}` or more", Edit::set(&field.field, *proxies.replicas))));
     }
     let resources = &proxies.process.memory.resources;
     if resources.requests.get("cpu").or(resources.limits.get("cpu")).is_none_or(|cpu| cpu.milli() == 0) {
         let error = conflict(&section, "proxy.resources.requests.cpu", msg!("the autoscaler needs a CPU request"));
-        diagnostics.push(error.help(msg!("set `{}`", "proxy.resources.requests.cpu: 500m")));
+        diagnostics.push(error.help(msg!("set `{}`", Edit::set("proxy.resources.requests.cpu", "500m"))));
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{BrokerGroup, Cluster};
-use crate::diagnostic::{Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, msg};
 use crate::values::{Mode, PersistenceType, Rebuild};
 
 const FIELD: &str = "broker.rebuild";
@@ -59,7 +59,7 @@ fn find_obstacle(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Diagnost
             .help("remove `broker.rebuild`; for the other modes, see docs/guides/recover.md")
     } else if !input.values.agent.enabled {
         conflict(&rebuild, "agent.enabled", msg!("the agent performs the rebuild"))
-            .help(msg!("set `{}`", "agent.enabled: true"))
+            .help(msg!("set `{}`", Edit::set("agent.enabled", true)))
     } else if !cluster.version.is_tested_with_rebuild() {
         let reason = msg!("a rebuild is tested only with RocketMQ 5.5.0 and 5.5.1");
         conflict(&rebuild, "version", reason)

@@ -72,10 +72,7 @@ pub(super) fn check(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &m
             conflict(claim, CLAIM_FIELD, msg!("both select the volume")).help("remove one of them")
         } else if let Some(other) = owners.insert(claim.as_str(), &claim.field) {
             conflict(claim, other, shared()).help("give each broker its own PVC")
-        } else if *index == 0
-            && cluster.provisioned_claims.is_empty()
-            && !broker.persistence.storage_class.is_empty()
-        {
+        } else if *index == 0 && cluster.provisioned_claims.is_empty() && !broker.persistence.storage_class.is_empty() {
             conflict(claim, "broker.persistence.storageClass", msg!("both select the volume"))
                 .help("remove one of them")
         } else {

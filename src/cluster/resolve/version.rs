@@ -2,7 +2,7 @@
 
 use super::ResolveInput;
 use crate::cluster::{Fact, KnownKeys};
-use crate::diagnostic::{Report, code, msg};
+use crate::diagnostic::{Edit, Report, code, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 
@@ -31,7 +31,9 @@ pub(super) fn version(input: &ResolveInput<'_>) -> Report<(Fact<Version>, KnownK
         }
         TableMatch::TooOld { nearest } | TableMatch::TooNew { nearest } => {
             let error = requested.error(code::UNKNOWN_VERSION, msg!("RocketMQ {} is not supported", version));
-            return Report::failed(error.help(msg!("set `version: {}`, the nearest supported version", nearest)));
+            return Report::failed(
+                error.help(msg!("set `{}`, the nearest supported version", Edit::set("version", nearest))),
+            );
         }
     };
     let keys = KnownKeys { table, exact: diagnostic.is_none() };

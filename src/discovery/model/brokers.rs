@@ -14,7 +14,7 @@ use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
 impl ModelBuilder<'_> {
     /// Returns the model of the brokers that a component runs; `None` for other roles. `index` is the component's index
-    /// in `Inventory::parts`. `teams` lists the broker groups whose master this component runs.
+    /// in `Inventory::parts`. `pod_groups` lists the broker groups whose master this component runs.
     pub(super) fn build_brokers(&self, index: usize, component: &DiscoveredComponent) -> Option<Brokers> {
         if component.role != Role::Broker {
             return None;
@@ -55,8 +55,8 @@ impl ModelBuilder<'_> {
                 groups.as_ref().map_err(Clone::clone)?;
                 write_quorum(&settings?, mode, max_group_size, is_v5)
             }),
-            teams: own_groups.iter().map(|group| group.pod_group.clone()).collect(),
-            unknown_teams: groups.err(),
+            pod_groups: own_groups.iter().map(|group| group.pod_group.clone()).collect(),
+            unknown_reason: groups.err(),
             mode,
             version,
             advertised: config.clone().and_then(|config| advertised_address(&config)),

@@ -41,7 +41,6 @@ fn workload_fact<T>(workload: &Workload, value: T, field: &str, location: Option
 impl ModelBuilder<'_> {
     /// Returns the model of the components with these indexes in `Inventory::parts`.
     ///
-    /// In [`Model`], `road` is the kind of input, `registries` are the name server Pods, and a `team` is a Pod group.
     fn build_model(&self, indexes: &[usize]) -> Model {
         let inventory = self.inventory;
         let indexed_components = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
@@ -51,16 +50,16 @@ impl ModelBuilder<'_> {
             with_role(role).filter_map(|component| Some(stateless_pod_group(inventory, inventory.workload(component)?)))
         };
         Model {
-            road: ModelSource::Manifests,
+            source: ModelSource::Manifests,
             accepts_data_loss: false,
             name_servers: self.name_server_counts(with_role(Role::NameServer)),
-            registries: pod_groups(Role::NameServer).collect(),
+            name_server_groups: pod_groups(Role::NameServer).collect(),
             controllers: components().filter_map(|component| self.build_controllers(component)).collect(),
             brokers: indexed_components()
                 .filter_map(|(index, component)| self.build_brokers(index, component))
                 .collect(),
             // Manifests do not show which node clients connect to.
-            proxies: pod_groups(Role::Proxy).map(|pods| Proxies { team: pods, entrance: None }).collect(),
+            proxies: pod_groups(Role::Proxy).map(|pods| Proxies { pod_group: pods, entrance: None }).collect(),
             nodes: Vec::new(),
             groups: self.build_broker_groups(with_role(Role::Broker)),
             containers: components().filter_map(|component| self.build_container(component)).collect(),
@@ -103,7 +102,7 @@ impl ModelBuilder<'_> {
         let replicas = replica_count_fact(workload, workload.count());
         let store = self.store_persistence(component, workload);
         let pods = pod_group(self.inventory, workload);
-        Some(Controllers { replicas, store, team: pods })
+        Some(Controllers { replicas, store, pod_group: pods })
     }
 
     /// Returns the kind of volume that holds a component's store, or the reason why it is unknown.

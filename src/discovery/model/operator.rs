@@ -6,7 +6,6 @@ use crate::discovery::{MAX_PODS, OperatorManaged, Workload};
 use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
-/// In the result, `teams` lists the Pods of each broker group, and `acknowledged` is the write quorum.
 pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> Brokers {
     let unknown_reason = || Message::from("the RocketMQ operator generates it");
     let pod_group = |group| {
@@ -30,8 +29,8 @@ pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> B
         claim_size: if uses_pvc { workload.volumes.first().and_then(|volume| volume.claim_size.clone()) } else { None },
         advertised: Err(unknown_reason()),
         exposure: Exposure::Inside,
-        teams: (0..managed.groups.min(MAX_PODS)).map(pod_group).collect(),
-        unknown_teams: None,
+        pod_groups: (0..managed.groups.min(MAX_PODS)).map(pod_group).collect(),
+        unknown_reason: None,
         acknowledged: Ok(WriteQuorum { needs: 1, holders }),
     }
 }

@@ -1,7 +1,7 @@
 //! Translates text that is already formatted, by matching it against the templates of the catalogue.
 //!
 //! The matcher has to guess where the arguments are. Use it only for text that this crate does not format: clap's
-//! output, and strings from library users. All other code passes a `Message`.
+//! output, and a message that has lost its template. All other code passes a `Message`.
 
 use super::{TRANSLATION_TABLES, fill_placeholders, parse_entries};
 use crate::embedded::EmbeddedText;

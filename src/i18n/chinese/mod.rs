@@ -67,17 +67,10 @@ pub fn translate_diagnostics(diagnostics: &Diagnostics) -> Diagnostics {
 
 /// Replaces the message, notes, help and labels with their Chinese translations, where the catalogue has one.
 fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
-    // `said` holds the template and arguments of each text.
-    let messages = std::mem::take(&mut diagnostic.said);
     let texts = std::iter::once(&mut diagnostic.message).chain(&mut diagnostic.notes).chain(&mut diagnostic.help);
     for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
-        // The fields of `Diagnostic` are public, so a text may have been assigned directly and have no template.
-        let translation = match messages.iter().find(|message| message.as_str() == text.as_str()) {
-            Some(message) => translate_or_match(message),
-            None => translate_formatted(text),
-        };
-        if let Some(chinese) = translation {
-            *text = chinese;
+        if let Some(chinese) = translate_or_match(text) {
+            *text = Message::verbatim(chinese);
         }
     }
     diagnostic
@@ -97,7 +90,7 @@ pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
 pub fn translate(message: &Message) -> Option<String> {
     let args = message.args().iter().map(|arg| match arg {
         MessageArg::Sentence(inner) => translate(inner).unwrap_or_else(|| inner.to_string()),
-        MessageArg::Text(text) => text.clone(),
+        MessageArg::Text(_) | MessageArg::Edit(_) => arg.english().into_owned(),
     });
     let args: Vec<String> = args.collect();
     let chinese_template = lookup(message.template())?;

@@ -35,7 +35,7 @@ fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
     let is_truncated = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
     let redact = |error: &Diagnostic| {
         let mut error = error.clone().secret();
-        if error.said.iter().any(crate::yaml::is_tag_mismatch) {
+        if error.texts().any(crate::yaml::is_tag_mismatch) {
             error = error.with_message(msg!("this value does not match its YAML tag"));
         }
         if is_truncated { error.help(msg!("the file is truncated: copy it again")) } else { error }

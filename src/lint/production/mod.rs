@@ -12,7 +12,7 @@ mod objects;
 mod pod;
 mod settings;
 
-use super::code_sets::PRODUCTION_BLOCKERS;
+use super::rules::BLOCKS_PRODUCTION;
 use super::rules::{heap_above_request, open_node_port};
 use crate::cluster::{self, RequestedRelease};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
@@ -61,8 +61,9 @@ fn raise_blocker(finding: &Diagnostic) -> Diagnostic {
     // A label or a permission without a value grants more access than it seems to.
     let is_about_access =
         finding.path.as_deref().is_some_and(|path| path.starts_with("networkPolicy.") || path.starts_with("acl."));
-    let is_blocker =
-        PRODUCTION_BLOCKERS.contains(&finding.code) || (finding.code == code::CONTRADICTION && is_about_access);
+    let is_blocker = BLOCKS_PRODUCTION.contains(&(finding.code.number, true))
+        || finding.code == code::PATCH_REMOVES_JAR
+        || (finding.code == code::CONTRADICTION && is_about_access);
     if (is_blocker && finding.severity == Severity::Warning) || finding.code == open_node_port::CODE {
         return Diagnostic { severity: Severity::Error, ..finding.clone() };
     }

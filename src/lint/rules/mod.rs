@@ -132,6 +132,8 @@ use crate::diagnostic::Code;
 pub(super) struct Rule {
     /// The rule's number and name, which never change.
     pub(super) code: Code,
+    /// True if the rule warns of lost messages or open access, so that its warnings fail `rmq lint --production`.
+    pub(super) blocks_production: bool,
     /// The check that runs on the values, or on the cluster model derived from the input.
     /// `rmq render` runs only model checks.
     pub(super) model_check: Option<ModelCheck>,
@@ -161,6 +163,11 @@ macro_rules! tables {
         pub const CODES: &[Code] = &[$($other::RULE.code),+];
         pub(super) const MANIFEST_CHECKS: &[&[Check]] =
             &[$($model::RULE.manifest_checks,)+ $($other::RULE.manifest_checks),+];
+        /// The number of each rule, with its [`Rule::blocks_production`].
+        pub(super) const BLOCKS_PRODUCTION: &[(u16, bool)] = &[
+            $(($model::CODE.number, $model::RULE.blocks_production),)+
+            $(($other::CODE.number, $other::RULE.blocks_production)),+
+        ];
         /// The number of each rule, with the findings that it suppresses.
         pub(super) const SUPPRESSIONS: &[(u16, &[Suppression])] =
             &[$(($model::CODE.number, $model::RULE.suppresses),)+ $(($other::CODE.number, $other::RULE.suppresses)),+];

@@ -7,7 +7,7 @@ use miniz_oxide::deflate::core::{
     CompressorOxide, TDEFLFlush, TDEFLStatus, compress, create_comp_flags_from_zip_params,
 };
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, code, msg};
 use crate::output::files::ManifestFile;
 use crate::yaml::{self, write};
 
@@ -27,7 +27,10 @@ pub(super) fn check(chart_files: &[ManifestFile], manifests: &[ManifestFile]) ->
     }
     let message = "the Helm release is too large, or nearly so: Helm stores it in a Secret of at most 1 MiB";
     Diagnostic::warning(code::CONFIG_TOO_LARGE, message)
-        .help("set `agent.embed: false` and apply the jars separately, or install the chart as a dependency")
+        .help(msg!(
+            "set `{}` and apply the jars separately, or install the chart as a dependency",
+            Edit::set("agent.embed", false)
+        ))
         .into()
 }
 

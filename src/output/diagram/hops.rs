@@ -27,7 +27,7 @@ pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
 fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
     let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
-        let input_kind = &access.road;
+        let input_kind = &access.source;
         return match input_kind {
             ModelSource::Manifests if *access.external.advertise == Advertised::Service => {
                 [labels::INTERNAL_ADDRESSES; 2]

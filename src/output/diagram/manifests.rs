@@ -17,8 +17,7 @@ impl Diagram {
     /// Builds the diagram of discovered workloads. Without `access`, the diagram has no clients.
     pub fn from_manifests(model: &Model, access: Option<&Access>, findings: &[WorkloadFinding]) -> Self {
         let builder = PodBuilder::new(model, access, findings);
-        // `teams` holds the Pods of each broker group.
-        let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
+        let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.pod_groups).collect();
         let fits_one_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
         let nodes = assigned_node_names(&groups);
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
@@ -32,7 +31,7 @@ impl Diagram {
         if fits_one_row && brokers.len() == groups.len() {
             brokers = vec![brokers.concat()];
         }
-        let name_servers = &model.registries;
+        let name_servers = &model.name_server_groups;
         let store_label = |workload: &Brokers| workload.store.as_ref().ok().map(|store| storage_label(store.value));
         let storage_type = common_value(model.brokers.iter().map(store_label));
         let storage_bytes = common_value(model.brokers.iter().map(|workload| workload.claim_size.as_deref().copied()));
@@ -86,9 +85,8 @@ impl<'a> PodBuilder<'a> {
 
     /// Returns one row for the name servers and one for the standalone controllers. Empty rows are omitted.
     fn build_rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
-        // `registries` holds the name server Pods, and `team` holds the Pods of a set of controllers.
-        let name_servers = &model.registries;
-        let controllers = model.controllers.iter().map(|set| &set.team);
+        let name_servers = &model.name_server_groups;
+        let controllers = model.controllers.iter().map(|set| &set.pod_group);
         let is_embedded = |group: &PodGroup| name_servers.iter().any(|name_server| name_server.name == group.name);
         let has_embedded_controllers = controllers.clone().any(is_embedded);
         let name_server_title =
@@ -137,7 +135,7 @@ impl<'a> PodBuilder<'a> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
         let replica_count = |name: &String| {
             // Only proxies have a known replica count. `team` holds their Pods.
-            let group = model.proxies.iter().map(|proxies| &proxies.team).find(|group| group.name == *name);
+            let group = model.proxies.iter().map(|proxies| &proxies.pod_group).find(|group| group.name == *name);
             group.map_or(1, |group| u32::try_from(group.pods.len()).unwrap_or(u32::MAX))
         };
         // Containers are named after their workload. Server workloads are drawn elsewhere.

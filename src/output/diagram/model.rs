@@ -109,7 +109,7 @@ impl PodFinding {
         let convert = |(finding, line): &(&Diagnostic, usize)| Self {
             code: finding.code,
             severity: finding.severity,
-            message: finding.message.clone(),
+            message: finding.message.to_string(),
             line: *line,
         };
         with_severity(Severity::Error).chain(with_severity(Severity::Warning)).map(convert).collect()

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::diagnostic::redact::{TextKind, hide};
 use crate::diagnostic::source::{Location, SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message};
 use crate::k8s::documents::{self, Document, Identity};
 use crate::values;
 use crate::yaml::{FieldPath, Node, Value};
@@ -64,9 +64,9 @@ impl ParsedInput<'_> {
 }
 
 impl Field {
-    fn prefix(&self, text: &str) -> String {
+    fn prefix(&self, text: &str) -> Message {
         let parts = [self.object.as_str(), self.path.as_str(), text];
-        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
+        Message::verbatim(parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": "))
     }
 }
 

@@ -67,11 +67,7 @@ impl ReportWriter {
 
     /// Appends a diagnostic with its notes and help, which Helm 4 users cannot see anywhere else.
     fn push_finding(&mut self, positions: &Positions<'_>, diagnostic: &Diagnostic) {
-        let translate = |text: &String| {
-            let translatable_messages = &diagnostic.said;
-            let message = translatable_messages.iter().find(|message| message.as_str() == text);
-            message.map_or_else(|| self.translator.translate_text(text), |message| self.translator.message(message))
-        };
+        let translate = |message| self.translator.message(message);
         let mut lines = concise::format_line(positions, diagnostic, &translate(&diagnostic.message));
         let details =
             diagnostic.notes.iter().map(|note| ("note", note)).chain(diagnostic.help.iter().map(|help| ("help", help)));

@@ -11,7 +11,8 @@ use crate::post_render;
 /// Returns a message that counts the RocketMQ workloads that the hardening passes changed and skipped.
 /// `report` is the path of the report file, if there is one.
 pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> Message {
-    let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
+    let is_hardening =
+        |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.trigger.is_hardening());
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
     let unclassified = output.found.unsure.iter().map(|container| &container.identity);
     // Starts with all RocketMQ workloads. The loop removes those that a hardening pass changed.

@@ -105,7 +105,7 @@ impl<'a> Demands<'a> {
         new: &ObjectVersion<'_>,
         is_certain: bool,
     ) {
-        let (label, severity) = (new.object.label(), Severity::Refused);
+        let (label, severity) = (new.object.label(), Severity::Rejected);
         let is_claim = new.kind() == "PersistentVolumeClaim";
         if is_claim {
             let violations = admission.check_claim(&new.value).into_iter();
@@ -114,7 +114,7 @@ impl<'a> Demands<'a> {
         if old.is_none() && new.kind() == "Certificate" {
             let secret = json!({"apiVersion": "v1", "kind": "Secret"});
             self.objects.push(ObjectDemand {
-                severity: Severity::Stop,
+                severity: Severity::Outage,
                 is_certain,
                 ..created_by_controller(new, secret, 1, false)
             });
@@ -239,8 +239,8 @@ fn stall_severity(workload: &ObjectVersion<'_>) -> Severity {
         || matches!(workload.component_label(), Some("topics" | SECRETS_COMPONENT))
         || acl_sync::is_sync_object(workload)
     {
-        Severity::Stop
+        Severity::Outage
     } else {
-        Severity::Behind
+        Severity::Orphaned
     }
 }

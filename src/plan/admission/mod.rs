@@ -133,7 +133,7 @@ fn report_shortages(
         let effect = rejection(shortage.severity, &msg!("{} has too little `{}` left", policy_label(quota), key));
         collector.add(Rank::Direct, shortage.label, effect);
     }
-    let is_reported = shortages.iter().any(|shortage| shortage.is_certain && shortage.severity >= Severity::Stop);
+    let is_reported = shortages.iter().any(|shortage| shortage.is_certain && shortage.severity >= Severity::Outage);
     if !is_reported && shortages.iter().any(|shortage| !shortage.is_certain) {
         return Err(msg!(
             "whether the quota suffices depends on the order of the rollouts, or on objects outside the input"
@@ -146,7 +146,7 @@ fn report_shortages(
 }
 
 fn rejection(severity: Severity, cause: &Message) -> Effect {
-    let message = if severity == Severity::Refused {
+    let message = if severity == Severity::Rejected {
         msg!("Kubernetes will reject this: {}", cause)
     } else {
         msg!("The rollout stalls, because new Pods are not created: {}", cause)

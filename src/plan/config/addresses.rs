@@ -31,7 +31,7 @@ pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
         new_domain,
         old_domain
     );
-    Some(harmful(Severity::Stop, message))
+    Some(harmful(Severity::Outage, message))
 }
 
 /// Returns the domain after `.svc.` in the first in-cluster name of an address list, such as `cluster.local`.
@@ -51,7 +51,7 @@ pub(in crate::plan) fn assess_name_server_list(comparison: &Comparison<'_>, valu
     let has_common_address = !old.is_disjoint(&new);
     if !has_common_address && (drops_external || adds_external || new.is_empty()) {
         harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!("All name server addresses change: clients of the old name servers can no longer find these brokers"),
         )
     } else if drops_external {
@@ -63,7 +63,7 @@ pub(in crate::plan) fn assess_name_server_list(comparison: &Comparison<'_>, valu
         )
     } else if adds_external {
         let message = msg!("Brokers register with additional name servers, whose clients start to use these brokers");
-        Effect::new(Severity::Small, message).with_guide("move.md").into()
+        Effect::new(Severity::Minor, message).with_guide("move.md").into()
     } else {
         // The `routing` module reports the name server addresses that stop working.
         harmless_if(has_common_address, "the list still includes this cluster's name servers")
@@ -78,7 +78,7 @@ pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new
     let (old, new) = (lists::addresses(old).collect::<BTreeSet<_>>(), lists::addresses(new).collect::<BTreeSet<_>>());
     if old.is_disjoint(&new) {
         return Effect::new(
-            Severity::Stop,
+            Severity::Outage,
             msg!("Brokers switch to different controllers, which lack their metadata and reject them"),
         )
         .with_guide("move.md")
@@ -100,7 +100,7 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
         unknown(msg!("the new name must resolve to the same Pod"))
     } else if is_cluster_dns_name {
         harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!("Brokers advertise names that only the cluster DNS resolves, so external clients cannot connect"),
         )
     } else if new.trim().parse::<IpAddr>().is_ok() {
@@ -111,6 +111,6 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
     } else {
         let message = msg!("Brokers advertise different names: clients cannot connect until these names resolve");
         let help = msg!("Add the entries from `rmq coredns` and `rmq hosts` first");
-        Effect::new(Severity::Stop, message).help(help).into()
+        Effect::new(Severity::Outage, message).help(help).into()
     }
 }

@@ -8,7 +8,6 @@ use super::{ChangedSetting, addresses, raft, tuning};
 use crate::cluster::Role;
 use crate::cluster::access_control::PROVIDER_KEY;
 use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
-use crate::cluster::naming::AGENT_DIR;
 use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY};
 use crate::cluster::threads::BROKER_POOL_SIZES;
 use crate::diagnostic::{Message, msg};
@@ -102,7 +101,7 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         }
         // RocketMQ's `MappedFileQueue.doLoad` fails if an existing file does not have the configured size.
         "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "Restarted brokers cannot load their message store and exit at startup: the existing files have a \
                  different size"
@@ -111,7 +110,7 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         .help(msg!("Keep the current value: the file size of an existing message store cannot change"))
         .into(),
         "storeType" => Effect::new(
-            Severity::Unread,
+            Severity::Unreadable,
             msg!("The consume queue format changes without conversion, so stored messages can become unreadable"),
         )
         .with_guide("move.md")
@@ -125,7 +124,7 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         // `ScheduleMessageService` delivers one queue per configured level.
         "messageDelayLevel" => match setting.old_and_new_word_counts() {
             [Some(old_levels), Some(new_levels)] if new_levels < old_levels => harmful(
-                Severity::Unread,
+                Severity::Unreadable,
                 msg!("Pending delayed messages and consumer retries above level {} are never delivered", new_levels),
             ),
             _ => harmful(
@@ -175,7 +174,7 @@ fn assess_retention_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> 
             msg!("From now on, a broker whose volume fills up deletes its oldest messages, even unconsumed ones"),
         ),
         "cleanFileForciblyEnable" => harmful(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("From now on, a broker whose volume fills up rejects new messages until old ones expire"),
         ),
         "deleteWhen" => Verdict::Harmless("it only affects when expired files are deleted"),
@@ -187,11 +186,11 @@ fn assess_retention_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> 
 fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "timerWheelEnable" => setting.harmful_if_disabled(
-            Severity::Unread,
+            Severity::Unreadable,
             msg!("Pending timer messages are never delivered, and new ones are rejected"),
         ),
         "timerStopEnqueue" if setting.is_enabled() => {
-            harmful(Severity::Unread, msg!("New timer messages are stored but not delivered"))
+            harmful(Severity::Unreadable, msg!("New timer messages are stored but not delivered"))
         }
         "timerMaxDelaySec" => setting.harmful_if_lowered(Severity::Clients, |_, new| {
             msg!("Timer messages with a delay above {} seconds are rejected", new)
@@ -243,14 +242,14 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
             _,
         ) if matches!(context.store, StoreChange::Moved(_)) => Verdict::Covered,
         ("brokerClusterName" | "brokerName", _) if has_controllers => harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "The rollout stalls: the first restarted broker cannot rejoin, because the controllers have its old \
                  cluster and broker name"
             ),
         ),
         ("brokerName", _) => harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "The broker group is renamed: clients lose its queues, and replicas cannot find their master until \
                  all brokers have restarted"
@@ -276,7 +275,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
             Some(group) if group.quorum > group.size() => {
-                harmful(Severity::Stop, msg!("The broker group has too few replicas to acknowledge messages"))
+                harmful(Severity::Outage, msg!("The broker group has too few replicas to acknowledge messages"))
             }
             group => harmless_if(group.is_some(), "the group has enough replicas"),
         },
@@ -319,7 +318,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             Severity::Loss,
             msg!("The pending retries of gRPC consumers are not delivered: keep `enableRetryTopicV2: true`"),
         ),
-        "retrieveMessageFromPopRetryTopicV1" if context.pair.new.value.pod_spec().to_string().contains(AGENT_DIR) => {
+        "retrieveMessageFromPopRetryTopicV1" if crate::plan::agent::uses_agent(&context.pair.new) => {
             Verdict::Harmless("the agent moves the pending retries to the new topics")
         }
         "retrieveMessageFromPopRetryTopicV1" => setting.harmful_if_disabled(
@@ -336,14 +335,14 @@ fn assess_broker_permission(context: &Context<'_>, setting: &ChangedSetting<'_>)
     let removed_bits = old & !new;
     if removed_bits & PERM_READ != 0 {
         let message = msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission");
-        harmful(Severity::Unread, message)
+        harmful(Severity::Unreadable, message)
     } else if removed_bits & PERM_WRITE == 0 {
         Verdict::Harmless("no permission is removed")
     } else if context.pair.comparison.has_writable_group() {
         let message = msg!("These brokers become read-only; producers use other broker groups that have the topic");
         harmful(Severity::Restart, message)
     } else {
-        harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
+        harmful(Severity::Outage, msg!("These brokers become read-only and accept no messages"))
     }
 }
 
@@ -446,7 +445,7 @@ fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSettin
         }
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
-            if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
+            if role == Role::Proxy { Severity::Clients } else { Severity::Outage },
             msg!("These servers listen on a different port: clients that use the old port cannot connect"),
         ),
         _ => return None,

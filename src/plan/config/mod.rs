@@ -223,7 +223,7 @@ fn assess_setting(
     } else if is_ignored && is_unset_in_new {
         Verdict::Harmless("this RocketMQ version does not read the key")
     } else if is_ignored {
-        harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
+        harmful(Severity::Orphaned, msg!("This has no effect: this RocketMQ version does not read the key"))
     } else if exists_in_one_version && context.pair.is_rendered_by_rmq() {
         Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
     } else {
@@ -233,7 +233,7 @@ fn assess_setting(
         match keys::assess_key(context, new_component.role, &ChangedSetting { key, values }) {
             // `CleanCommitLogService` throws before it checks the disk usage.
             _ if is_invalid && key == "deleteWhen" => harmful(
-                Severity::Stop,
+                Severity::Outage,
                 msg!("Brokers cannot use this value and may delete no messages: their disks then fill up"),
             ),
             Verdict::Harmless(_) if is_invalid => unknown(msg!("the value is not valid for this key")),
@@ -295,8 +295,7 @@ pub(super) fn assess_file(
         (Some(removed_file), None) => reported_elsewhere_if(
             transition.handled_old_files.contains(&removed_file)
                 || has_only_unpaired_readers(&pair.old, &pair.new, removed_file)
-                || is_toggled_acl_file(pair, name)
-                || (is_coordinator_script(pair, name) && !is_script_needed(pair, name)),
+                || is_toggled_acl_file(pair, name),
         ),
         _ => return assess_file_by_type(pair, name, change),
     };
@@ -315,8 +314,6 @@ fn assess_file_by_type(pair: &ObjectPair<'_>, name: &str, change: &Change<'_>) -
         && !pair.comparison.enforces_acl()
     {
         Verdict::Harmless("the brokers do not enforce ACL yet")
-    } else if is_coordinator_script(pair, name) && change.is_addition() {
-        Verdict::Harmless("only new Pods run the script")
     } else if let Some(old_acl) = change.old.as_str().and_then(acl::parse_acl_file)
         && let Some(new_acl) = change.new.as_str().and_then(acl::parse_acl_file)
     {
@@ -346,20 +343,4 @@ fn has_only_unpaired_readers(resource: &ObjectVersion<'_>, other: &ObjectVersion
 /// `rmq` adds or removes the file with that switch.
 fn is_toggled_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
     pair.is_rendered_by_rmq() && name == "users.yml" && pair.comparison.changed_acl_requirement().is_some()
-}
-
-/// Returns true for a script of the coordinator sidecar. Only the manifests of earlier `rmq` releases have them.
-fn is_coordinator_script(pair: &ObjectPair<'_>, name: &str) -> bool {
-    pair.is_rendered_by_rmq() && matches!(name, "coordinator.sh" | "positions.sh")
-}
-
-/// Returns true if the new Pods that mount this ConfigMap still run the given script of the coordinator sidecar.
-fn is_script_needed(pair: &ObjectPair<'_>, script: &str) -> bool {
-    let side = pair.new.side;
-    side.inventory.mounting(&pair.new.object.identity).any(|workload| {
-        let has_coordinator =
-            side.objects.get(workload.place.document).is_some_and(|object| object.json.contains("coordinator.sh"));
-        let version = side.component(workload, Role::Broker).and_then(|component| component.image()?.version());
-        has_coordinator && (script == "coordinator.sh" || version.is_none_or(Version::replicas_miss_consumer_offsets))
-    })
 }

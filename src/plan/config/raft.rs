@@ -49,7 +49,7 @@ pub(super) fn assess_broker_peers(old: &str, new: &str) -> Verdict {
     let effect = match classify_peer_change(old, new) {
         MembershipChange::Replaced => return assess_replaced_peers(old, new),
         MembershipChange::Shrunk => Effect::new(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "Producers cannot send during the rollout: the remaining brokers are not a quorum of the old Raft \
                  group"
@@ -60,7 +60,7 @@ pub(super) fn assess_broker_peers(old: &str, new: &str) -> Verdict {
             msg!("Messages can be lost: the new, empty brokers form a Raft quorum and can elect their own leader"),
         ),
         MembershipChange::Grown | MembershipChange::ShrunkSafely => Effect::new(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "Raft membership changes, which DLedger does not support: old and new brokers disagree about the \
                  quorum during the rollout"
@@ -75,14 +75,14 @@ pub(super) fn assess_controller_peers(old: &str, new: &str) -> Verdict {
     match classify_peer_change(old, new) {
         MembershipChange::Replaced => assess_replaced_peers(old, new),
         MembershipChange::Shrunk => harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "The controllers lose their quorum, so no master can be elected until the remaining controllers \
                  restart"
             ),
         ),
         MembershipChange::GrownByMajority => harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "The new, empty controllers elect their own leader and lose all broker metadata: the rollout stalls, \
                  and failover stops working"

@@ -27,14 +27,14 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     };
     if allowed_evictions == 0 {
         harmful(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("The PodDisruptionBudget allows no evictions, so `kubectl drain` blocks on these Pods"),
         )
     } else if allowed_evictions == 1 || workloads.iter().all(is_tolerated) {
         Verdict::Harmless("it allows only as many evictions as the servers tolerate")
     } else {
         harmful(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed_evictions, pods),
         )
     }
@@ -61,7 +61,7 @@ pub(super) fn assess_eviction_policy(pdb: &ObjectVersion<'_>) -> Verdict {
     match pdb.value.text("spec.unhealthyPodEvictionPolicy") {
         None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),
         Some("AlwaysAllow") if brokers > 1 => harmful(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("Node drains can evict unready brokers even if their group has no spare replica"),
         ),
         Some("AlwaysAllow") => Verdict::Harmless("node drains can evict Pods that serve no requests"),

@@ -56,7 +56,7 @@ fn assess_field(
         ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::assess_eviction_policy(&pair.new),
         ("NetworkPolicy", ["spec", ..]) => exposure::assess_changed(pair),
         ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
-            Severity::Small,
+            Severity::Minor,
             msg!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
         ),
         ("PersistentVolume", ["spec", "capacity", "storage"]) => {
@@ -66,7 +66,7 @@ fn assess_field(
             Verdict::Harmless("it protects the data")
         }
         ("PersistentVolume", ["spec", "persistentVolumeReclaimPolicy"]) => {
-            harmful(Severity::Behind, msg!("From now on, deleting the PVC also deletes the data on this volume"))
+            harmful(Severity::Orphaned, msg!("From now on, deleting the PVC also deletes the data on this volume"))
         }
         ("Certificate", ["spec", "dnsNames" | "ipAddresses"]) => {
             harmless_if(change.is_superset(), "names are only added to the certificate")
@@ -79,5 +79,5 @@ fn assess_field(
 }
 
 fn monitoring_change_verdict() -> Verdict {
-    harmful(Severity::Small, msg!("Monitoring changes; servers and clients are not affected"))
+    harmful(Severity::Minor, msg!("Monitoring changes; servers and clients are not affected"))
 }

@@ -110,7 +110,7 @@ pub(super) fn assess_removed(
              `kubectl apply` does not"
         )
     };
-    collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
+    collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Orphaned, message));
 }
 
 /// Assesses the removal of an Ingress or a route of the proxies, by the external addresses that remain.
@@ -124,8 +124,11 @@ fn assess_removed_route(comparison: &Comparison<'_>) -> Verdict {
             }
         }
     }
-    Effect::new(Severity::Stop, msg!("External gRPC clients can no longer connect: the proxies have no other address"))
-        .into()
+    Effect::new(
+        Severity::Outage,
+        msg!("External gRPC clients can no longer connect: the proxies have no other address"),
+    )
+    .into()
 }
 
 pub(super) fn proxy_ingress_verdict() -> Verdict {
@@ -143,17 +146,17 @@ fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Optio
         "PersistentVolumeClaim" => (Severity::Loss, msg!("The data on this PVC is lost if it is pruned")),
         "PersistentVolume" if is_bound() => return Some(unknown(msg!("a PVC may still be bound to this volume"))),
         "Service" if references.is_configured_host(name) => (
-            Severity::Stop,
+            Severity::Outage,
             msg!("Servers cannot reach each other if this Service is pruned: their configuration still uses its name"),
         ),
         "ConfigMap" | "Secret" | "ServiceAccount" | "PriorityClass" | "RuntimeClass"
             if references.objects.contains(&old.object.label()) =>
         {
-            (Severity::Stop, msg!("Pods cannot restart if this object is pruned: they still reference it"))
+            (Severity::Outage, msg!("Pods cannot restart if this object is pruned: they still reference it"))
         }
         "NetworkPolicy" => return exposure::assess_removed(comparison, old),
         "PodDisruptionBudget" if budget::still_selects_pods(comparison, old) => (
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("If this PodDisruptionBudget is pruned, node drains can evict all of its Pods at once"),
         ),
         "Certificate" => return references.objects.contains(&certificate_secret_label(old)).then_some(NOT_ASSESSED),

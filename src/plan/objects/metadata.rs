@@ -145,7 +145,7 @@ pub(in crate::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str]) -> Verd
             if EVICTION_GUARDS.contains(&(key, value)) {
                 return Verdict::Harmless("autoscalers no longer evict these Pods");
             }
-            harmful(Severity::Behind, msg!("From now on, an autoscaler may evict these Pods"))
+            harmful(Severity::Orphaned, msg!("From now on, an autoscaler may evict these Pods"))
         }
         ["labels" | "annotations", key] if is_descriptive(key) || is_organization_key(key) => {
             Verdict::Harmless("it is only descriptive Pod metadata")

@@ -24,7 +24,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
         match old {
             // The `workload` module has already assessed these.
             Some(old) if comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some() => {}
-            Some(old) if old.json == new.json => collector.result.plan.same += 1,
+            Some(old) if old.json == new.json => collector.result.same += 1,
             Some(old) => assess_update(&ObjectPair::new(comparison, old, new), transition, &mut node_ports, collector),
             None => assess_creation(comparison, new, transition, &mut node_ports, collector),
         }
@@ -59,7 +59,7 @@ fn assess_update(
     // The JSON of an object is `null` if it is nested too deeply to be compared.
     let is_unreadable = pair.old.value.is_null() || pair.new.value.is_null();
     if rejected.is_empty() && changes.is_empty() && !is_unreadable {
-        collector.result.plan.same += 1;
+        collector.result.same += 1;
         return;
     }
     collector.changed.push(label.clone());
@@ -105,7 +105,7 @@ fn record_changes(
 /// Returns the verdict on any change to an object of the dashboard, exporter or toolbox.
 pub(super) fn assess_auxiliary_change() -> Verdict {
     Effect::new(
-        Severity::Small,
+        Severity::Minor,
         msg!(
             "RocketMQ Dashboard, metrics or toolbox objects change, which can affect their users but not message \
              traffic"
@@ -116,7 +116,7 @@ pub(super) fn assess_auxiliary_change() -> Verdict {
 
 pub(super) fn auxiliary_restart_effect() -> Effect {
     Effect::new(
-        Severity::Small,
+        Severity::Minor,
         msg!("RocketMQ Dashboard, exporter or toolbox Pods restart; message traffic is not affected"),
     )
 }
@@ -135,7 +135,7 @@ fn assess_creation(
     if is_kind_missing {
         collector.other_differences += 1;
     } else {
-        collector.result.plan.added += 1;
+        collector.result.added += 1;
     }
     if let Some(effect) = find_api_rejection(None, &resource, node_ports) {
         return collector.add(Rank::Direct, &label, effect);

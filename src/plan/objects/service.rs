@@ -52,7 +52,7 @@ pub(super) fn assess_changed(
                 "The load balancer address changes immediately: connections fail until clients and brokers use the \
                  new address"
             );
-            harmful(Severity::Stop, message)
+            harmful(Severity::Outage, message)
         }
         ["loadBalancerIP"] => unknown(msg!("the effect depends on the load balancer's current address")),
         ["externalTrafficPolicy" | "internalTrafficPolicy"] if change.new == "Local" => {
@@ -73,7 +73,7 @@ fn assess_app_protocol(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
         }
         Some("http") if pair.new.is_auxiliary() => Verdict::Harmless("the port serves HTTP"),
         Some("tcp" | "https" | "kubernetes.io/h2c") if is_grpc => {
-            harmful(Severity::Small, msg!("Gateways and service meshes change how they connect to the gRPC port"))
+            harmful(Severity::Minor, msg!("Gateways and service meshes change how they connect to the gRPC port"))
         }
         _ => NOT_ASSESSED,
     }
@@ -88,7 +88,7 @@ fn assess_ip_family_policy(change: &Change<'_>, service: &Service) -> Verdict {
     match change.new.as_str() {
         Some("PreferDualStack") => Verdict::Harmless("the Service keeps its addresses"),
         Some("RequireDualStack") => unknown(msg!("Kubernetes rejects this unless the cluster is dual stack")),
-        _ => harmful(Severity::Small, msg!("Clients can no longer use the second IP family of these Services")),
+        _ => harmful(Severity::Minor, msg!("Clients can no longer use the second IP family of these Services")),
     }
 }
 
@@ -106,7 +106,7 @@ fn discovered_service<'a>(resource: &ObjectVersion<'a>) -> Option<&'a Service> {
 }
 
 pub(super) fn newly_exposed_verdict() -> Verdict {
-    harmful(Severity::Small, msg!("These objects expose RocketMQ or RocketMQ Dashboard outside the Kubernetes cluster"))
+    harmful(Severity::Minor, msg!("These objects expose RocketMQ or RocketMQ Dashboard outside the Kubernetes cluster"))
 }
 
 /// Returns true if `new_service` still has `old_port`, with the same number, `targetPort` and node port.
@@ -128,7 +128,7 @@ fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     if allows_all_clients || (!old.is_empty() && change.is_superset()) {
         return Verdict::Harmless("it only allows more clients");
     }
-    Effect::new(Severity::Stop, msg!("The load balancer blocks every client outside the new source ranges"))
+    Effect::new(Severity::Outage, msg!("The load balancer blocks every client outside the new source ranges"))
         .help(msg!("Include the Pod CIDR: brokers and in-cluster clients also use the advertised addresses"))
         .into()
 }

@@ -62,7 +62,7 @@ fn is_own_command(command: &Value) -> bool {
 fn assess_disabled(context: &Context<'_>) -> Verdict {
     if context.pair.new.component(Role::Broker).is_none() {
         return harmful(
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("Without the agent, {} (RMQ417)", msg!("proxies are ready before they have routes")),
         );
     }

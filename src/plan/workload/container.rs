@@ -165,7 +165,7 @@ fn assess_resources(
     let exceeds = |threshold: Option<u64>| new.zip(threshold).is_some_and(|(new, threshold)| new > threshold);
     if is_request && exceeds(node_capacity) {
         return harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }

@@ -49,7 +49,7 @@ fn assess_version_change(container: &Container<'_>, is_broker: bool, old: Versio
             old,
             new
         );
-        return Effect::new(Severity::Unread, message)
+        return Effect::new(Severity::Unreadable, message)
             .help(msg!("RocketMQ does not guarantee that older versions can read newer data"))
             .with_guide("move.md")
             .into();

@@ -167,7 +167,7 @@ fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
             "old and new Pods accept each other's connections, provided that the certificate's Secret exists",
         );
     };
-    let effect = Effect::new(Severity::Stop, message);
+    let effect = Effect::new(Severity::Outage, message);
     let help = msg!(
         "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its \
          reverse: `offered`, `preferred`, `required`"

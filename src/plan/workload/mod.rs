@@ -71,7 +71,7 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     let (rejected, changes): (Vec<Change<'_>>, _) =
         pair.changes().into_iter().partition(|change| rejection::changes_immutable_field(pair, change));
     if rejected.is_empty() && changes.is_empty() {
-        collector.result.plan.same += 1;
+        collector.result.same += 1;
     } else {
         collector.changed.push(label.clone());
     }
@@ -123,7 +123,7 @@ fn assess_restart<'a>(
     if keeps_old_pods && !reasons.is_empty() {
         let message =
             msg!("Some or all of these Pods are not restarted, so the change takes effect only at their next restart");
-        collector.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
+        collector.add(Rank::Routine, &label, Effect::new(Severity::Orphaned, message).with_changes(reasons.clone()));
     }
     if !is_restarted {
         return None;
@@ -163,7 +163,7 @@ fn add_workaround_warning(rejection: Effect, verdicts: &Verdicts) -> Effect {
         .iter()
         .filter_map(|(_, verdict)| if let Verdict::Harmful(effect) = verdict { Some(effect) } else { None });
     match effects.rev().max_by_key(|effect| effect.severity) {
-        Some(worst) if worst.severity > Severity::Refused => Effect {
+        Some(worst) if worst.severity > Severity::Rejected => Effect {
             message: msg!("Kubernetes will reject this. If you work around the rejection: {}", worst.message),
             help: worst.help.clone(),
             guide: worst.guide,
@@ -229,7 +229,7 @@ fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let becomes_partial = new.is_partial() && !old.is_partial();
     if new == Strategy::Manual || becomes_partial {
         let message = msg!("From now on, Pod template changes no longer restart all of these Pods");
-        return harmful(Severity::Behind, message);
+        return harmful(Severity::Orphaned, message);
     }
     let deferred_updates = old == Strategy::Manual || old.is_partial();
     if deferred_updates && !pair.old.side.status.is_up_to_date(&context.old.identity) {
@@ -237,7 +237,7 @@ fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     }
     if new.max_unavailable() > old.max_unavailable().max(1) {
         let message = msg!("From now on, a rollout stops {} of these Pods at once", new.max_unavailable());
-        return harmful(Severity::Behind, message);
+        return harmful(Severity::Orphaned, message);
     }
     let stops_old_pod_first = new.max_unavailable() > 0;
     let is_stateless = context.store == storage::StoreChange::None;

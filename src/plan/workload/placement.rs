@@ -82,7 +82,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     });
     if has_local_store && old.node.is_some() && old.node != new.node {
         return harmful(
-            Severity::Unread,
+            Severity::Unreadable,
             msg!("The data stays on the old node, so a Pod that starts on another node cannot access it"),
         );
     }
@@ -105,7 +105,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
             "The rollout stalls with a Pending Pod: its volume or anti-affinity prevents scheduling on node `{}`",
             node
         );
-        return harmful(Severity::Stop, message);
+        return harmful(Severity::Outage, message);
     }
     unknown_scheduling_verdict()
 }

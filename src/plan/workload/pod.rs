@@ -189,14 +189,14 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
         [&pair.old, &pair.new].map(|resource| resource.value.at("spec.template.metadata.annotations"));
     let (severity, message) = match path {
         ["secret", "name"] if file == "admin/username" => (
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "Components can no longer authenticate if the new Secret has different credentials: running brokers \
                  know only the existing administrator"
             ),
         ),
         ["secret", "name"] if file.ends_with("/password") => (
-            Severity::Behind,
+            Severity::Orphaned,
             msg!("The password in the new Secret does not take effect: brokers never update an existing ACL user"),
         ),
         // An ACL user is added or removed. The checksum annotation changed too, so the ACL file's assessment reports
@@ -221,7 +221,7 @@ pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], chan
                 return unknown(msg!("`runAsNonRoot` requires a numeric UID, which must now come from the image"));
             }
             harmful(
-                Severity::Stop,
+                Severity::Outage,
                 msg!(
                     "The new Pods cannot start unless the platform assigns a UID, as OpenShift does: `runAsNonRoot` \
                      cannot verify the image's non-numeric user"

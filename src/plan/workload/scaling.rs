@@ -31,12 +31,12 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     };
     match removed.assess() {
         // Scaling to zero keeps the volumes and can be undone, so report an outage instead of unreadable messages.
-        Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
-            Severity::Stop,
+        Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unreadable => harmful(
+            Severity::Outage,
             msg!("These brokers are scaled to zero: they neither accept nor deliver messages until they are scaled up"),
         ),
         Some(verdict) => verdict,
-        None => Effect::new(Severity::Small, msg!("Pods are removed; their clients reconnect to the remaining Pods"))
+        None => Effect::new(Severity::Minor, msg!("Pods are removed; their clients reconnect to the remaining Pods"))
             .with_changes(removed.change_lines())
             .into(),
     }
@@ -101,7 +101,7 @@ fn assess_added_pods(
     let nodes = comparison.old.status.nodes.values().filter(|node| !node.status.is_cordoned).count();
     let minor_effect = |message| {
         let effect =
-            Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
+            Effect::new(Severity::Minor, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
         let may_lack_nodes = nodes == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
         if may_lack_nodes {
             effect.help(msg!("Pods with required anti-affinity stay Pending unless each gets its own node"))
@@ -114,7 +114,7 @@ fn assess_added_pods(
     }
     if nodes > 0 && nodes < workload.count() as usize && workload.has_anti_affinity(workload) {
         return harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "New Pods stay Pending and block rollouts: their anti-affinity needs {} nodes, and {} are schedulable",
                 workload.count(),
@@ -192,11 +192,11 @@ impl RemovedPods<'_> {
         }
         if removes_last_pods_of(Role::NameServer) {
             let message = msg!("These name servers are removed: clients that know no others cannot look up any broker");
-            return Some(self.effect(Severity::Stop, message).into());
+            return Some(self.effect(Severity::Outage, message).into());
         }
         if removes_last_pods_of(Role::Proxy) {
             let message = msg!("No proxy remains: gRPC clients and other proxy clients can no longer send or receive");
-            return Some(self.effect(Severity::Stop, message).into());
+            return Some(self.effect(Severity::Outage, message).into());
         }
         let inventory = &self.resource.side.inventory;
         let stores_data = self.resource.components().any(|component| inventory.needs_persistent_store(component));
@@ -227,7 +227,7 @@ impl RemovedPods<'_> {
             let message = msg!("Controllers are removed, so the remaining ones tolerate fewer failures");
             return self.effect(Severity::Restart, message).into();
         }
-        self.effect(Severity::Stop, msg!("The controllers lose their quorum, so no master can be elected")).into()
+        self.effect(Severity::Outage, msg!("The controllers lose their quorum, so no master can be elected")).into()
     }
 
     /// Returns the worst effect among the removed brokers. Each effect depends on how many brokers of the same group
@@ -257,7 +257,7 @@ impl RemovedPods<'_> {
             }
         }
         let Some(effect) = worst else { return NOT_ASSESSED };
-        let endangers_messages = effect.severity > Severity::Stop;
+        let endangers_messages = effect.severity > Severity::Outage;
         if !endangers_messages {
             return effect.into();
         }
@@ -290,15 +290,15 @@ impl RemovedPods<'_> {
                 msg!("Messages are lost: the message store of these brokers is deleted with their Pods"),
             ),
             0 => (
-                Severity::Unread,
+                Severity::Unreadable,
                 msg!("Brokers are removed; their unconsumed messages remain on their volumes, but cannot be consumed"),
             ),
             _ if is_master => (
-                Severity::Stop,
+                Severity::Outage,
                 msg!("The master is removed, and this mode has no failover: the broker group stops accepting messages"),
             ),
             _ if u32::try_from(survivors).is_ok_and(|survivors| survivors < quorum) => {
-                (Severity::Stop, msg!("The broker group has too few replicas to acknowledge messages"))
+                (Severity::Outage, msg!("The broker group has too few replicas to acknowledge messages"))
             }
             _ if self.deletes_pvcs => (
                 Severity::Restart,

@@ -34,7 +34,7 @@ fn assess_claims(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> O
         .filter(|volume| !templates.iter().any(|template| template.at("metadata.name") == volume.at("name")))
         .filter_map(|volume| volume.text("persistentVolumeClaim.claimName"))
         .find(|name| !old.status.has_claim(namespace, name) && !comparison.new.has_object(CLAIM, name))?;
-    Some(harmful(Severity::Stop, msg!("The rollout stalls with a Pending Pod: its PVC `{}` does not exist", missing)))
+    Some(harmful(Severity::Outage, msg!("The rollout stalls with a Pending Pod: its PVC `{}` does not exist", missing)))
 }
 
 /// Returns `None` if the input has no Nodes.
@@ -48,7 +48,7 @@ fn assess_nodes(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Op
     let pinned = (0..workload.pods()).find_map(|ordinal| unfit.get_key_value(inventory.node_of(workload, ordinal)?));
     if let Some((node, cause)) = pinned {
         return Some(harmful(
-            Severity::Stop,
+            Severity::Outage,
             msg!("The rollout stalls with a Pending Pod: its required node `{}` {}", node, cause),
         ));
     }
@@ -62,7 +62,7 @@ fn assess_nodes(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Op
             first_node,
             first_cause
         );
-        return Some(harmful(Severity::Stop, message));
+        return Some(harmful(Severity::Outage, message));
     }
     let live = live.filter(|_| resource.components().any(|component| inventory.needs_persistent_store(component)))?;
     let (node, cause) =

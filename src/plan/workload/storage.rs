@@ -93,7 +93,7 @@ pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict>
     let effect = match inventory.store_volume(component) {
         Err(_) => return Some(unknown(data_loss_reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
-            Severity::Unread,
+            Severity::Unreadable,
             msg!("A Pod that is rescheduled to another node loses access to its data, which is on a hostPath volume"),
         )
         .help(msg!("Pin each Pod to its current node")),
@@ -102,7 +102,7 @@ pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict>
             msg!("Messages are lost: these brokers restart, and their message store is not on a persistent volume"),
         ),
         Ok(_) => Effect::new(
-            Severity::Stop,
+            Severity::Outage,
             msg!(
                 "Controllers can lose their metadata and then reject all brokers: their data is not on a persistent \
                  volume"

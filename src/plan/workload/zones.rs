@@ -115,7 +115,7 @@ pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Ver
 }
 
 fn stall_effect(message: Message) -> Effect {
-    Effect::new(Severity::Stop, message).with_guide(GUIDE)
+    Effect::new(Severity::Outage, message).with_guide(GUIDE)
 }
 
 /// Returns true if the rule may ignore some nodes, so that the Node objects do not show which zones count.

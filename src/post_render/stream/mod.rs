@@ -37,7 +37,7 @@ pub(crate) fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<P
         return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
     }
     let passes = post_render::enabled(config);
-    let is_hardening_only = passes.iter().all(|pass| pass.extent.is_hardening());
+    let is_hardening_only = passes.iter().all(|pass| pass.trigger.is_hardening());
     (is_hardening_only && is_unrelated(&text, &passes)).then(|| {
         let segments = vec![OutputSegment::Unchanged(Span::new(0, input.len()))];
         Report { value: Some(PostRendered { segments, ..PostRendered::default() }), diagnostics: Diagnostics::new() }

@@ -48,7 +48,7 @@ pub(super) fn walk(
 
 /// Returns true if a text search finds no RocketMQ content in the input that these passes could act on.
 pub(super) fn is_unrelated(input: &[u8], passes: &[&'static Pass]) -> bool {
-    let has_hardening_pass = passes.iter().any(|pass| pass.extent.is_hardening());
+    let has_hardening_pass = passes.iter().any(|pass| pass.trigger.is_hardening());
     let may_harden_config_file = || has_hardening_pass && documents::may_contain_config_file(input);
     documents::is_unrelated(input) && !may_harden_config_file()
 }
@@ -111,7 +111,7 @@ impl<'a> PostRenderer<'a> {
             mode,
             is_unrelated: is_input_unrelated,
             skippable: documents.iter().map(can_skip).collect(),
-            needs_inventory: !is_input_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
+            needs_inventory: !is_input_unrelated && passes.iter().any(|pass| pass.trigger.is_hardening()),
             passes,
             finder: Finder::default(),
             current_document: 0,
@@ -183,7 +183,7 @@ impl PostRenderer<'_> {
     /// Returns true if a pass may change the document.
     fn may_change(&self, document: &Document<'_>) -> bool {
         let text = document.content();
-        let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
+        let has_global_pass = self.passes.iter().any(|pass| !pass.trigger.is_hardening());
         // YAML escapes can hide a keyword from the text search, so parse every document not proven unrelated.
         let may_hide_keyword = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.mode {
@@ -294,7 +294,7 @@ impl PostRenderer<'_> {
     /// Runs `action` without the hardening passes.
     /// Those passes are for third-party manifests; the objects that `rmq` renders are configured through values.
     pub(super) fn without_hardening<T>(&mut self, action: impl FnOnce(&mut Self) -> T) -> T {
-        let hardening = self.passes.extract_if(.., |pass| pass.extent.is_hardening()).collect::<Vec<_>>();
+        let hardening = self.passes.extract_if(.., |pass| pass.trigger.is_hardening()).collect::<Vec<_>>();
         let output = action(self);
         self.passes.extend(hardening);
         output

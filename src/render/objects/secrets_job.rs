@@ -14,7 +14,9 @@ use crate::render::Component;
 pub(in crate::render) const TEMPLATE: &str = "secrets-job.yaml.j2";
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
-    let Some(shared) = cluster.acl_process.as_ref().filter(|_| !cluster.generated_secrets.is_empty()) else { return Ok(()) };
+    let Some(shared) = cluster.acl_process.as_ref().filter(|_| !cluster.generated_secrets.is_empty()) else {
+        return Ok(());
+    };
     let account = naming::secrets_account(&cluster.release.name);
     let labels = labels(cluster, SECRETS_COMPONENT);
     let meta = |name| metadata(Metadata::new(cluster, Component::Shared, name), shared, &labels);

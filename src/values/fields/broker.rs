@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::common::{JVM_OPTIONS_FIELD, Resources, Workload, heap_field, limits_field, requests_field, resources_field};
+use super::common::{
+    JVM_OPTIONS_FIELD, Resources, Workload, heap_field, limits_field, requests_field, resources_field,
+};
 use crate::k8s::Quantity;
 use crate::values::schema::{Field, Kind, format};
 use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, PersistenceType, StringMap};

@@ -1,7 +1,10 @@
 //! Cluster-wide fields.
 
 use super::acl::ACL_SYNC_FIELDS;
-use super::common::{AGENT_RESOURCES, ANNOTATIONS_KIND, SELECTOR_KIND, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESOURCES, SPRING_BOOT_RESOURCES};
+use super::common::{
+    AGENT_RESOURCES, ANNOTATIONS_KIND, MQADMIN_RESOURCES, PROBES_FIELD, SELECTOR_KIND, SMALL_RESOURCES,
+    SPRING_BOOT_RESOURCES,
+};
 use super::patches::PATCH_FIELDS;
 use super::{
     Acl, AclPod, Agent, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv,

@@ -2,8 +2,8 @@
 
 use super::common::{COMMON, LABELS_KIND, PROBES_FIELD, SPRING_BOOT_RESOURCES, Workload};
 use crate::k8s::Quantity;
-use crate::values::{LogFormat, StringMap};
 use crate::values::schema::{Kind, format};
+use crate::values::{LogFormat, StringMap};
 
 section! {
     /// Prometheus metrics.

@@ -111,7 +111,7 @@ fn every_kind_reports_unknown_fields() {
     for SupportedKind { api_version, kind, .. } in KINDS {
         let object = serde_json::json!({"apiVersion": api_version, "kind": kind, "metadata": null, "stranger": 1});
         let findings: Vec<_> =
-            differential::check_schema(&object).iter().map(|diagnostic| diagnostic.message.clone()).collect();
+            differential::check_schema(&object).iter().map(|diagnostic| diagnostic.message.to_string()).collect();
         assert_eq!(findings, [format!("unknown field `stranger` in {kind}")], "{api_version}");
     }
 }

@@ -148,7 +148,7 @@ fn read_example_cases() -> Result<Vec<Case>> {
 fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
     let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse).map_err(|diagnostics| {
-        anyhow!("{:?}", diagnostics.iter().map(|diagnostic| diagnostic.message.clone()).collect::<Vec<_>>())
+        anyhow!("{:?}", diagnostics.iter().map(|diagnostic| diagnostic.message.as_str()).collect::<Vec<_>>())
     })?;
     let path = FieldPath::root().key("broker").key("config");
     let mut settings = BTreeMap::new();

@@ -83,11 +83,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
     }
     results.extend(lint_together(&session.sources, &explicit_files));
-    // `seen` counts the checked items, `unseen_said` lists unchecked configs, and `left` lists the skipped files.
+    // `seen` counts the checked items, `unseen` lists unchecked configs, and `left` lists the skipped files.
     for result in results {
         report.findings.extend(result.findings);
         report.seen += result.seen;
-        report.unseen_said.extend(result.unseen_said);
+        report.unseen.extend(result.unseen);
         report.left.extend(result.left);
     }
     let files: Vec<SourceId> = session.sources.ids().collect();
@@ -201,7 +201,7 @@ fn drop_errors_caused_by_pasted_text(findings: &mut Diagnostics) {
 /// Returns the last lines of the report: the objects with unchecked config keys, the skipped paths, and the counts.
 fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCounts<'_>) -> Vec<String> {
     let mut printed = BTreeSet::new();
-    let objects_with_unchecked_config = &report.unseen_said;
+    let objects_with_unchecked_config = &report.unseen;
     let checked_count = report.seen;
     let unchecked = objects_with_unchecked_config.iter().filter(|object| printed.insert(object.as_str()));
     let mut lines: Vec<String> = unchecked

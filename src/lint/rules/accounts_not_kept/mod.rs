@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 704, name: "accounts-not-kept" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: None,
     manifest_checks: &[Check::Setting(&NO_AUTHENTICATION_PROVIDER), Check::Setting(&NO_AUTHORIZATION_PROVIDER)],
     suppresses: &[],

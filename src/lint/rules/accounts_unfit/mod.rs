@@ -8,7 +8,7 @@
 
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::lint::shared::BROKER_ROLES;
 use crate::lint::shared::harmful_setting::version_may_be_at_least;
 use crate::rocketmq::{Version, jvm};
@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "an ACL file does not record which tool created it")),
     manifest_checks: &[Check::Server(BROKER_ROLES, check_server_headers)],
     suppresses: &[],
@@ -91,9 +92,9 @@ fn check_version(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             )
             .note("on 4.9.7, ACL 1.0 also lets every user read all passwords")
             .help(if *cluster.mode == Mode::Dledger {
-                "move to a cluster in `controller` mode (docs/guides/move.md), or set `acl.enabled: false` to run an open cluster"
+                msg!("move to a cluster in `controller` mode (docs/guides/move.md), or set `acl.enabled: false` to run an open cluster")
             } else {
-                "set `version: 5.5.0`, or set `acl.enabled: false` to run an open cluster"
+                msg!("set `{}`, or set `acl.enabled: false` to run an open cluster", Edit::set("version", "5.5.0"))
             }),
         );
     }

@@ -15,8 +15,13 @@ use crate::yaml::{self, Duplicates, Node};
 
 pub(crate) const CODE: Code = Code { number: 706, name: "acl-file-unreadable" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_acl_files)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Global(check_acl_files)],
+    suppresses: &[],
+};
 
 /// RocketMQ requires user names and passwords to be longer than this.
 const MAX_REJECTED_CREDENTIAL_LENGTH: usize = 6;
@@ -102,12 +107,12 @@ fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
 /// Reports a YAML error at its line. Does not show the line, because the line can hold a password. For the same reason,
 /// it repeats the parser's message only if that message quotes nothing from the file.
 fn syntax_error(locator: &ConfigLocator, error: &Diagnostic) -> Diagnostic {
-    let parser_message = error.said.first();
+    let parser_message = Some(&error.message);
     let message = match parser_message.filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"'])) {
         Some(cause) => msg!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
         None => "the broker exits at startup because its ACL file is not valid YAML".into(),
     };
-    let help = error.help.clone().unwrap_or_else(|| "check the file's indentation and quotes".to_owned());
+    let help = error.help.clone().unwrap_or_else(|| "check the file's indentation and quotes".into());
     let location = error.location.map_or_else(|| locator.line(1), |at| locator.span(at.span));
     Diagnostic::error(CODE, message).at(location).help(help).secret()
 }

@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 712, name: "acl-incomplete" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "only values can request the ACL provider of `rmq`")),
     manifest_checks: &[],
     suppresses: &[],

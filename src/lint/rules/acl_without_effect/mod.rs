@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 703, name: "acl-without-effect" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_acl_disabled), Check::Setting(&ACL_ENABLE_REMOVED)],
     suppresses: &[],

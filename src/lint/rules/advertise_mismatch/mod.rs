@@ -13,13 +13,14 @@ pub(crate) const CODE: Code = Code { number: 502, name: "advertise-mismatch" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[],
     suppresses: &[Suppression::InFile(inside_address::CODE)],
 };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let source: ModelSource = model.road;
+    let source: ModelSource = model.source;
     model.brokers.iter().for_each(|brokers| check_brokers(source, brokers, diagnostics));
 }
 

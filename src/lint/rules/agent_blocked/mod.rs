@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 416, name: "agent-blocked" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "other charts have no agent")),
     manifest_checks: &[],
     suppresses: &[],
@@ -53,7 +54,9 @@ fn describe_conflict(cluster: &Cluster, key: &str, value: &str) -> Option<(Messa
             msg!("`bindAddress` opens only one address, but the agent needs both loopback and the Pod's address"),
             msg!("remove `bindAddress`; to restrict access, use `networkPolicy.clients`"),
         )),
-        "storePathEpochFile" if has_controllers && cluster.has_coordinator() && cluster.values.broker.coordinator.epochs => {
+        "storePathEpochFile"
+            if has_controllers && cluster.has_coordinator() && cluster.values.broker.coordinator.epochs =>
+        {
             let is_default = cluster
                 .groups
                 .iter()

@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 417, name: "agent-disabled" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "other charts have no agent")),
     manifest_checks: &[],
     suppresses: &[],

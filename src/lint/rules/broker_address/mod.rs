@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 519, name: "broker-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Server(BROKER_ROLES, check_dns_name),

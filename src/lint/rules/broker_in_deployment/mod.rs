@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 337, name: "broker-in-deployment" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_deployment)],
     suppresses: &[],

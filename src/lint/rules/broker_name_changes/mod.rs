@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 334, name: "broker-name-changes" };
 /// This rule lists no checks, because the `broker-in-deployment` rule calls `check_broker_name`.
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],

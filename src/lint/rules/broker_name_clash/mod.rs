@@ -23,6 +23,7 @@ pub(crate) const CODE: Code = Code { number: 311, name: "broker-name-clash" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[
         Check::Server(BROKER_ROLES, check_daemon_set),
@@ -60,7 +61,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     "name servers store one address per broker name and ID, so the groups overwrite each other's \
                      routes",
                 )
-                .help(model.road.select_message(
+                .help(model.source.select_message(
                     "use a unique `brokerName` for each group, or remove the override",
                     "use a unique `brokerName` for each group, or a unique `brokerId` for each broker",
                 )),

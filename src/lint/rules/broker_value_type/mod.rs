@@ -15,8 +15,13 @@ use crate::rocketmq::keys::{Key, ValueProblem, check_value};
 
 pub(crate) const CODE: Code = Code { number: 303, name: "broker-value-type" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// Checks the value of each known config key, for the brokers whose config and list of valid keys are both known.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {

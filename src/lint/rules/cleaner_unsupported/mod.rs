@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 611, name: "cleaner-unsupported" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "other charts have no agent")),
     manifest_checks: &[],
     suppresses: &[],

@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 713, name: "client-list-ineffective
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "manifests do not say which clients a policy is meant for")),
     manifest_checks: &[],
     suppresses: &[],

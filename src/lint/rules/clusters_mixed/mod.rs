@@ -11,8 +11,13 @@ use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_cluster_names)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Global(check_cluster_names)],
+    suppresses: &[],
+};
 
 /// Reports brokers that use the same name servers but a different `brokerClusterName`. Skips a broker that has a name
 /// server in its own Pod.

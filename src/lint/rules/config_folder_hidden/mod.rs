@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Mount(SERVER_ROLES, check_hidden_conf_directory)],
     suppresses: &[],

@@ -15,6 +15,7 @@ pub(crate) const CODE: Code = Code { number: 325, name: "config-line" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Line(check_trailing_space),

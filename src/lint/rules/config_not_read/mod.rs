@@ -15,6 +15,7 @@ pub(crate) const CODE: Code = Code { number: 320, name: "config-not-read" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Server(BROKER_ROLES, check_acl_file),

@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 701, name: "console-without-login" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Server(DASHBOARD_ROLES, check_host_ports)],
     suppresses: &[],
@@ -26,7 +27,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 .is_outside
                 .error(CODE, "the RocketMQ Dashboard is exposed externally without a login")
                 .note("anyone who reaches it can delete topics, reset consumer offsets and send messages")
-                .help(model.road.select_message(
+                .help(model.source.select_message(
                     "set `console.auth.existingSecret` to a Secret with the key `users.properties`, or \
                      `console.auth.open: true` on a trusted network",
                     "enable login for the dashboard, or stop exposing its Service",

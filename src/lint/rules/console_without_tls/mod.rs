@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 714, name: "console-without-tls" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "only values can accept a login without TLS")),
     manifest_checks: &[],
     suppresses: &[],

@@ -15,6 +15,7 @@ pub(crate) const CODE: Code = Code { number: 709, name: "controller-port-open" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(
         check_values,
         "manifests do not say which ports a policy is meant to protect",

@@ -9,8 +9,13 @@ use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 705, name: "copies-open" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Port(check_exposed_port)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: true,
+    model_check: None,
+    manifest_checks: &[Check::Port(check_exposed_port)],
+    suppresses: &[],
+};
 
 /// Reports a port of an externally exposed Service that targets a replication, Raft or controller port.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {

@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "separate checks read the mounted files in manifests")),
     manifest_checks: &[
         Check::Server(DASHBOARD_ROLES, check_missing_users_file),

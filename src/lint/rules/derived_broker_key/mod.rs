@@ -19,6 +19,7 @@ pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "manifests have no derived keys: their author sets every key")),
     manifest_checks: &[],
     suppresses: &[],

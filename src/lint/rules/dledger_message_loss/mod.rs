@@ -12,13 +12,18 @@ use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 301, name: "dledger-message-loss" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: true,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// Reports DLedger brokers on a RocketMQ version that loses messages. The wording depends on the kind of input
-/// (`model.road`): values or manifests.
+/// (`model.source`): values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let subject = if model.road == ModelSource::Values { "`mode: dledger`" } else { "a DLedger group" };
+    let subject = if model.source == ModelSource::Values { "`mode: dledger`" } else { "a DLedger group" };
     for brokers in model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger)) {
         let Some(version) = brokers.version.as_ref().ok().filter(|version| version.dledger_loses_messages()) else {
             continue;
@@ -31,7 +36,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     "when a killed broker is re-elected, its consume queue is truncated, and later messages cannot be \
                  consumed (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)",
                 )
-                .help(model.road.select_message(
+                .help(model.source.select_message(
                     "remove `mode: dledger` for a new cluster; keep an existing cluster on `version: 4.9.7`",
                     "stay on 4.9.x, or migrate to a new cluster in controller mode",
                 )),

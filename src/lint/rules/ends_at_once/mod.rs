@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 330, name: "ends-at-once" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Mount(SERVER_ROLES, check_sub_path_in_file_volume),

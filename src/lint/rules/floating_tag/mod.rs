@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 331, name: "floating-tag" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Workload(check_operator_image), Check::Server(Role::ALL, check_server_image)],
     suppresses: &[],

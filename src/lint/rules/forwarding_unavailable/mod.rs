@@ -2,13 +2,14 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostics, Edit, msg};
 use crate::values::{Acknowledge, Mode};
 
 pub(crate) const CODE: Code = Code { number: 418, name: "forwarding-unavailable" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "other charts have no agent")),
     manifest_checks: &[],
     suppresses: &[],
@@ -36,5 +37,5 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     } else {
         return;
     };
-    diagnostics.push(finding.help(msg!("set `broker.rollout.forward: false`, or `{}`", remedy)));
+    diagnostics.push(finding.help(msg!("set `{}`, or `{}`", Edit::set("broker.rollout.forward", false), remedy)));
 }

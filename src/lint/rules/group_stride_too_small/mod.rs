@@ -6,12 +6,13 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
 use crate::cluster::node_ports::MIN_PORT_STEP;
-use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostics, Edit, msg};
 
 pub(crate) const CODE: Code = Code { number: 505, name: "group-stride-too-small" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "manifests do not contain the ports of future broker groups")),
     manifest_checks: &[],
     suppresses: &[],
@@ -44,7 +45,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .note(
                     "ports stay fixed when you add groups or replicas, so each range is reserved at the first install",
                 )
-                .help(msg!("set `broker.groupPortStride: {}` or more before the first install", ports_per_group)),
+                .help(msg!(
+                    "set `{}` or more before the first install",
+                    Edit::set("broker.groupPortStride", ports_per_group)
+                )),
         );
     }
 }

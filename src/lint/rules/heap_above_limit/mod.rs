@@ -9,7 +9,7 @@ use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::memory::{expected_usage, memory_limit, minimum_usage};
 use crate::cluster::model::{Container, Model};
 use crate::cluster::{Cluster, Metrics, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, Message, Severity, msg};
 use crate::k8s::size::{MIB, format_mebibytes};
 use crate::lint::settings::Completeness;
 use crate::lint::shared::harmful_setting::{V5, version_may_be_at_least};
@@ -19,13 +19,14 @@ pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
     suppresses: &[],
 };
 
 /// Reports a memory limit below the JVM's needs: an error below its minimum usage, and a warning below its expected
-/// usage. `model.road.select_message` uses its first text if the input is values, and its second for manifests.
+/// usage. `model.source.select_message` uses its first text if the input is values, and its second for manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     diagnostics.extend(model.containers.iter().filter_map(check_topics_job).collect());
     for Container { name, memory, .. } in &model.containers {
@@ -39,11 +40,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let (severity, message) = if *limit < minimum_usage(jvm) {
             let for_values = msg!("the `{}` JVM needs more memory than its container's limit", name);
             let for_manifests = "the JVM needs more memory than its container's limit";
-            (Severity::Error, model.road.select_message(for_values, for_manifests))
+            (Severity::Error, model.source.select_message(for_values, for_manifests))
         } else {
             let for_values = msg!("the `{}` JVM may need more memory than its container's limit", name);
             let for_manifests = "the JVM may need more memory than its container's limit";
-            (Severity::Warning, model.road.select_message(for_values, for_manifests))
+            (Severity::Warning, model.source.select_message(for_values, for_manifests))
         };
         diagnostics.push(
             jvm.heap
@@ -55,7 +56,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     format_mebibytes(expected_usage(jvm)),
                     format_mebibytes(*limit)
                 ))
-                .help(model.road.select_message(
+                .help(model.source.select_message(
                     msg!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
                     "raise the container's memory limit, or lower `-Xmx`",
                 )),
@@ -74,7 +75,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         (runs_mqadmin || runs_join, &cluster.init_resources, if runs_mqadmin { 256 * MIB } else { 96 * MIB }),
     ] {
         if let Some(limit) = resources.limits.get("memory").filter(|limit| has_jvm && limit.units() < required) {
-            let help = msg!("set `{}: {}` or more", limit.field, format_mebibytes(required));
+            let help = msg!("set `{}` or more", Edit::set(&limit.field, format_mebibytes(required)));
             diagnostics.push(limit.warning(CODE, "the JVM may need more memory than its container's limit").help(help));
         }
     }

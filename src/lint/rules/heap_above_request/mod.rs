@@ -6,7 +6,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::memory::{MIN_JVM_OVERHEAD_BYTES, expected_usage};
 use crate::cluster::{Cluster, Process, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::k8s::size::format_size;
 use crate::render::generated_heap_mib;
 
@@ -16,6 +16,7 @@ const EVICTION_NOTE: &str = "the Pod may be scheduled on a node without enough m
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "only values have a default request")),
     manifest_checks: &[],
     suppresses: &[],
@@ -39,11 +40,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         );
         let finding =
             if jvm.heap.location.is_some() { jvm.heap.warning(CODE, message) } else { request.warning(CODE, message) };
-        diagnostics.push(finding.note(EVICTION_NOTE).help(msg!(
-            "set `{}: {}` or more",
-            request.field,
-            format_size(expected_usage(jvm))
-        )));
+        diagnostics.push(
+            finding
+                .note(EVICTION_NOTE)
+                .help(msg!("set `{}` or more", Edit::set(&request.field, format_size(expected_usage(jvm))))),
+        );
     }
 }
 
@@ -67,7 +68,9 @@ pub(crate) fn check_for_production(process: &Process) -> Option<Diagnostic> {
     }
     let field = format!("{}.resources.requests.memory", process.role.section());
     let message = msg!("`{}` does not cover a JVM with a heap of {}", field, format_size(heap));
-    let advice =
-        msg!("set `{}: {}` or more", field, format_size(advised.max(heap.saturating_add(MIN_JVM_OVERHEAD_BYTES))));
+    let advice = msg!(
+        "set `{}` or more",
+        Edit::set(&field, format_size(advised.max(heap.saturating_add(MIN_JVM_OVERHEAD_BYTES))))
+    );
     Some(Diagnostic::error(CODE, message).path(field).note(EVICTION_NOTE).help(advice))
 }

@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_pre_stop_hook)],
     suppresses: &[],

@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 507, name: "host-alias-without-ip" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "the API server already rejects such a Pod")),
     manifest_checks: &[],
     suppresses: &[],

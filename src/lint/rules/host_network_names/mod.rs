@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 513, name: "host-network-names" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(NAME_SERVER_CLIENTS, check_dns_policy)],
     suppresses: &[],

@@ -8,4 +8,5 @@ use crate::diagnostic::Code;
 pub(crate) const CODE: Code = Code { number: 521, name: "host-port-clash" };
 
 /// This rule lists no checks, because `pipeline::lint` compares the host ports of all inputs itself.
-pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule =
+    Rule { code: CODE, blocks_production: false, model_check: None, manifest_checks: &[], suppresses: &[] };

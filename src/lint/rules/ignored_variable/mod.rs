@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 323, name: "ignored-variable" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(values::check, "a separate check reads the start scripts of manifests")),
     manifest_checks: &[
         Check::Variable(SERVER_ROLES, check_server_variable),

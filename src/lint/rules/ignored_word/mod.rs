@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 322, name: "ignored-word" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Server(SERVER_ROLES, check_shell_arguments),

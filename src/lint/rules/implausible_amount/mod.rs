@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 313, name: "implausible-amount" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[],
     suppresses: &[],

@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 305, name: "ineffective-broker-key"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[Check::Setting(&FLUSH_TYPE_WITH_DLEDGER), Check::Setting(&INTERVAL_WITH_SYNC_FLUSH)],
     suppresses: &[],

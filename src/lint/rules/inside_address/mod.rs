@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 511, name: "inside-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Service(check_broker_service), Check::Service(check_name_server_service)],
     suppresses: &[],

@@ -9,13 +9,14 @@ use std::collections::BTreeSet;
 use super::{ModelCheck, Rule};
 use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 use crate::cluster::{Cluster, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::values::Exposure;
 
 pub(crate) const CODE: Code = Code { number: 202, name: "join-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(
         check_values,
         "manifests do not say which name servers belong to another cluster",
@@ -80,7 +81,7 @@ fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
     let finding = first
         .warning(CODE, "the other cluster's clients and name servers must also use TLS")
         .note("brokers use TLS with every name server, and reject plaintext connections")
-        .help("set `tls.mode: offered` until the migration is complete");
+        .help(msg!("set `{}` until the migration is complete", Edit::set("tls.mode", "offered")));
     Some(finding)
 }
 

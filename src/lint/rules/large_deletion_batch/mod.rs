@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 609, name: "large-deletion-batch" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(
         check_values,
         "the rule checks the batch size that `rmq` derives from values",

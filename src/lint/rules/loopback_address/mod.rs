@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 510, name: "loopback-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Line(check_broker_ip)],
     suppresses: &[Suppression::AtLocation(broker_address::CODE)],

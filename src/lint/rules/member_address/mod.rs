@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 415, name: "member-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::File(check_missing_controllers), Check::Server(SERVER_ROLES, check_addresses)],
     suppresses: &[],

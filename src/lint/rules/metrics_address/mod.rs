@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 517, name: "metrics-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_bind_address)],
     suppresses: &[],

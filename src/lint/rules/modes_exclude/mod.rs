@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 411, name: "modes-exclude" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Setting(&CONTROLLER_MODE_WITH_DLEDGER)],
     suppresses: &[

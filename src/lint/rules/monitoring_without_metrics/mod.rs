@@ -5,12 +5,13 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostics, Edit, Message, msg};
 
 pub(crate) const CODE: Code = Code { number: 409, name: "monitoring-without-metrics" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "monitoring may be defined in other manifests")),
     manifest_checks: &[],
     suppresses: &[],
@@ -39,16 +40,16 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                         "most metrics have different names before 5.1.4, so some alerts would always fire and \
                          others never",
                     )
-                    .help("set `version: 5.5.0`"),
+                    .help(msg!("set `{}`", Edit::set("version", "5.5.0"))),
             );
         }
     }
     let is_scraped: Fact<bool> = pod_monitor.with(pod_monitor.enabled);
     if *is_scraped && matches!(cluster.metrics, Metrics::None) {
         let help = if cluster.version.has_builtin_metrics() {
-            "set `metrics.enabled: true`"
+            msg!("set `{}`", Edit::set("metrics.enabled", true))
         } else {
-            "set `metrics.exporter.image` and keep metrics enabled: this RocketMQ version has no built-in metrics"
+            msg!("set `metrics.exporter.image` and keep metrics enabled: this RocketMQ version has no built-in metrics")
         };
         diagnostics.push(
             is_scraped
@@ -60,18 +61,18 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns a message that explains why Prometheus has no time series for the cluster, and a help text with the fix.
-fn missing_series_problem(cluster: &Cluster) -> Option<(&'static str, &'static str)> {
+fn missing_series_problem(cluster: &Cluster) -> Option<(&'static str, Message)> {
     if !cluster.version.has_builtin_metrics() {
         return Some((
             "the queries use the built-in metrics of RocketMQ 5.1+, not those of the 4.9 exporter",
-            "disable this option, or set `version: 5.5.0` for a new cluster",
+            msg!("disable this option, or set `version: 5.5.0` for a new cluster"),
         ));
     }
     match cluster.metrics {
-        Metrics::None => Some(("`metrics.enabled` is false", "set `metrics.enabled: true`")),
+        Metrics::None => Some(("`metrics.enabled` is false", msg!("set `{}`", Edit::set("metrics.enabled", true)))),
         _ if !cluster.monitoring.pod_monitor.enabled => Some((
             "the queries select series by labels that the PodMonitor adds",
-            "set `metrics.podMonitor.enabled: true`",
+            msg!("set `{}`", Edit::set("metrics.podMonitor.enabled", true)),
         )),
         _ => None,
     }

@@ -22,6 +22,7 @@ pub(crate) const CODE: Code = Code { number: 203, name: "name-server-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Server(NAME_SERVER_CLIENTS, check_missing_list),

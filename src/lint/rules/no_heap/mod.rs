@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(SERVER_ROLES, check_heap_size)],
     suppresses: &[],

@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 518, name: "no-http" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(&[Role::NameServer, Role::Broker], check_ingress)],
     suppresses: &[],

@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 516, name: "nobody-listens" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Probe(check_probe),

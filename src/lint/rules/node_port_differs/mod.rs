@@ -6,7 +6,8 @@ use crate::discovery::{Service, ServicePort};
 
 pub(crate) const CODE: Code = Code { number: 512, name: "node-port-differs" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule =
+    Rule { code: CODE, blocks_production: false, model_check: None, manifest_checks: &[], suppresses: &[] };
 
 /// Reports a Service whose external port differs from the broker's `listenPort`. The `inside-address` rule calls this
 /// unless the advertised address is already unreachable.

@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 503, name: "node-port-out-of-range"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(
         check_values,
         "`rmq` cannot see the API server's node port range; a Service with a port outside it is rejected",

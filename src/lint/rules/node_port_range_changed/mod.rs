@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 506, name: "node-port-range-changed
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "manifests do not show the API server's node port range")),
     manifest_checks: &[],
     suppresses: &[],

@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 124, name: "object-refused" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Global(check_metadata),

@@ -6,7 +6,8 @@ use crate::discovery::Workload;
 
 pub(crate) const CODE: Code = Code { number: 123, name: "object-twice" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule =
+    Rule { code: CODE, blocks_production: false, model_check: None, manifest_checks: &[], suppresses: &[] };
 
 /// Returns the finding for a workload that a later definition in the same file overrides.
 pub(crate) fn duplicate_workload_finding(workload: &Workload) -> Diagnostic {

@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 711, name: "open-node-port" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "a separate check reads the Services in manifests")),
     manifest_checks: &[Check::Global(check_manifests)],
     suppresses: &[],

@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 324, name: "overridden-option" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(SERVER_ROLES, check_java_opt)],
     suppresses: &[],

@@ -12,8 +12,13 @@ use crate::k8s::size::format_mebibytes;
 
 pub(crate) const CODE: Code = Code { number: 307, name: "page-cache-starved" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// Reports a broker whose JVM leaves less than a fifth of the memory limit for the page cache.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
@@ -28,7 +33,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         }
         // With this limit, the JVM uses four fifths.
         let recommended_limit = required / 4 * 5;
-        let input_kind = model.road;
+        let input_kind = model.source;
         let message = input_kind.select_message(
             msg!("the memory limit of `{}` leaves little room for the page cache", container.name),
             "the broker's memory limit leaves little room for the page cache",

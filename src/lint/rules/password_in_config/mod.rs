@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 702, name: "password-in-config" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Both(check_model, check_unchecked_config)),
     manifest_checks: &[Check::Global(check_config_maps)],
     suppresses: &[],
@@ -25,10 +26,10 @@ pub(super) const RULE: Rule = Rule {
 /// The broker.conf keys that hold ACL credentials. With `acl.enabled`, the credentials come from a Secret instead.
 const ACL_KEYS: [&str; 2] = ["initAuthenticationUser", "innerClientAuthenticationCredentials"];
 
-/// Reports passwords in the brokers' config. `model.road` is the input kind: values or manifests.
+/// Reports passwords in the brokers' config. `model.source` is the input kind: values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let config = model.brokers.iter().filter_map(|brokers| brokers.config.as_ref().ok()).flatten();
-    config.filter_map(|entry| check_entry(model.road, entry)).for_each(|finding| diagnostics.push(finding));
+    config.filter_map(|entry| check_entry(model.source, entry)).for_each(|finding| diagnostics.push(finding));
 }
 
 /// Reports passwords in the values field `broker.configUnchecked`.

@@ -11,12 +11,17 @@ use crate::rocketmq::lists;
 
 pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// Reports each Raft group whose peer list does not match its replicas.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let input_kind = model.road;
+    let input_kind = model.source;
     for Group { label, members, peers, repeated, .. } in &model.groups {
         // `repeated` is set if several Pods share one broker ID.
         let has_unique_members = !members.is_empty() && repeated.is_none();

@@ -7,4 +7,5 @@ use crate::diagnostic::Code;
 
 pub(crate) const CODE: Code = Code { number: 520, name: "policy-blocks-port" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule =
+    Rule { code: CODE, blocks_production: false, model_check: None, manifest_checks: &[], suppresses: &[] };

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
 use crate::cluster::node_ports::{MIN_PORT_STEP, NodePort, auxiliary_ports, node_ports};
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, Message, msg};
 use crate::discovery::{ObjectPath, Service, ServicePort, is_rendered_by_rmq};
 use crate::rocketmq::ports;
 
@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 504, name: "port-clash" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "the API server itself rejects the second Service")),
     manifest_checks: &[Check::Global(check_services)],
     suppresses: &[],
@@ -134,7 +135,7 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
         return (second.port.with(()), help);
     }
     if *brokers.replicas > 1 && *brokers.port_step < MIN_PORT_STEP {
-        return (brokers.port_step.with(()), msg!("set `broker.portStep: {}` or more", MIN_PORT_STEP));
+        return (brokers.port_step.with(()), msg!("set `{}` or more", Edit::set("broker.portStep", MIN_PORT_STEP)));
     }
     let help = "increase `broker.groupPortStride` to fit the ports of all replicas in a group";
     (brokers.group_port_stride.with(()), help.into())

@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 338, name: "probe-kills-recovery" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(&[Role::Broker, Role::Proxy], check_probe_deadline)],
     suppresses: &[],

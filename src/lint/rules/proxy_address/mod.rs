@@ -9,8 +9,13 @@ use crate::rocketmq::ports;
 
 pub(crate) const CODE: Code = Code { number: 515, name: "proxy-address" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Port(check_exposed_port)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Port(check_exposed_port)],
+    suppresses: &[],
+};
 
 /// Reports an exposed proxy port that external clients cannot use. A proxy advertises its container port to gRPC
 /// clients. To remoting clients, it advertises `remotingAccessAddr` and its container port.

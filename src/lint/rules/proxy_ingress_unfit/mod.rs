@@ -5,12 +5,13 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Code, Diagnostics, Edit, msg};
 
 pub(crate) const CODE: Code = Code { number: 522, name: "proxy-ingress-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "the Ingress controller's settings are not in a chart")),
     manifest_checks: &[],
     suppresses: &[],
@@ -22,9 +23,15 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if !["nginx", "ingress-nginx"].contains(&ingress.class_name.as_str()) {
         diagnostics.push(
             ingress
-                .warning(CODE, "`rmq` configures gRPC only for ingress-nginx, and this Ingress may have another controller")
+                .warning(
+                    CODE,
+                    "`rmq` configures gRPC only for ingress-nginx, and this Ingress may have another controller",
+                )
                 .note("the controller must use HTTP/2, and send all calls with the same `x-mq-client-id` to one proxy")
-                .help("set `proxy.ingress.className: nginx`, configure your controller, or use a TCP gateway with `proxy.address`"),
+                .help(msg!(
+                    "set `{}`, configure your controller, or use a TCP gateway with `proxy.address`",
+                    Edit::set("proxy.ingress.className", "nginx")
+                )),
         );
     }
 }

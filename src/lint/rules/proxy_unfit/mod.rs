@@ -8,13 +8,18 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostics, Edit, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 407, name: "proxy-unfit" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// The first version whose proxies work behind a port mapping and can disconnect their clients immediately.
 const MIN_PROXY_VERSION: Version = Version::new(5, 2, 0);
@@ -24,7 +29,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     if !model.containers.iter().any(|container| container.role == Role::Proxy) {
         return;
     }
-    let input_kind = model.road;
+    let input_kind = model.source;
     for brokers in &model.brokers {
         check_version(input_kind, brokers, diagnostics);
         for entry in brokers.config.iter().flatten().filter(|entry| disables_timer(entry)) {
@@ -54,7 +59,7 @@ fn check_version(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagn
                     ),
                 )
                 .note("RocketMQ 4 has no proxy; on early 5.x versions, a proxy restart stalls consumers for 30 s")
-                .help("set `version: 5.5.0`, or remove `proxy.enabled`"),
+                .help(msg!("set `{}`, or remove `proxy.enabled`", Edit::set("version", "5.5.0"))),
         );
     }
 }

@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 335, name: "proxy-without-cluster" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(&[Role::Proxy], check_cluster_name)],
     suppresses: &[],

@@ -12,8 +12,13 @@ use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 125, name: "quota-rejects-pod" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_admission)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Global(check_admission)],
+    suppresses: &[],
+};
 
 fn check_admission(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut policies = Vec::new();

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::cluster::Fact;
 use crate::cluster::model::{Brokers, Model, ModelSource};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::lint::shared::raft::peer_list;
 use crate::rocketmq::lists;
 use crate::values::Mode;
@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Global(check_unreferenced_configs)],
     suppresses: &[],
@@ -28,7 +29,7 @@ const THREE_PEERS_HELP: &str = "run three replicas, and list all three in each o
 
 /// Checks the size of each Raft group of controllers or DLedger brokers.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let input_kind = model.road;
+    let input_kind = model.source;
     for controllers in &model.controllers {
         // Several one-replica workloads may form one Raft group, so do not report each as a single controller.
         let is_one_of_several = controllers.replicas.value == 1 && model.controllers.len() > 1;
@@ -63,12 +64,15 @@ fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagn
         1 => replicas
             .warning(CODE, "a Raft group with one replica tolerates no failure")
             .note("while that broker is down, the group cannot accept or deliver messages")
-            .help(source.select_message("set `broker.replicas: 3`", THREE_PEERS_HELP)),
+            .help(source.select_message(msg!("set `{}`", Edit::set("broker.replicas", 3)), THREE_PEERS_HELP)),
         2 => replicas
             .error(CODE, "a Raft group with two replicas loses its quorum if either fails")
             .note("the quorum needs both replicas, so the group is less available than a single broker")
             .help(source.select_message(
-                "set `broker.replicas: 3`, or 1 for testing; to add capacity, increase `broker.groups`",
+                msg!(
+                    "set `{}`, or 1 for testing; to add capacity, increase `broker.groups`",
+                    Edit::set("broker.replicas", 3)
+                ),
                 THREE_PEERS_HELP,
             )),
         even if even % 2 == 0 => replicas
@@ -78,7 +82,7 @@ fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagn
             )
             .note("the extra replica also increases the quorum by one")
             .help(source.select_message(
-                msg!("set `broker.replicas: {}`; to add capacity, increase `broker.groups`", even - 1),
+                msg!("set `{}`; to add capacity, increase `broker.groups`", Edit::set("broker.replicas", even - 1)),
                 msg!("run {} replicas; to add capacity, add broker groups", even - 1),
             )),
         _ => return None,
@@ -89,7 +93,7 @@ fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagn
 /// Reports a controller count of one, or an even count. Controllers form a Raft group, and need a quorum for failover.
 fn check_controller_count(source: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
     let help = source.select_message(
-        msg!("set `{}: 3`", count.field),
+        msg!("set `{}`", Edit::set(&count.field, 3)),
         "run three controllers, and list all three in each one's peer list",
     );
     let finding = match **count {

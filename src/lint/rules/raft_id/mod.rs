@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 414, name: "raft-id" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::File(check_unlisted_id),

@@ -8,8 +8,13 @@ use crate::k8s::documents::Object;
 
 pub(crate) const CODE: Code = Code { number: 120, name: "removed-api" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_api_versions)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Global(check_api_versions)],
+    suppresses: &[],
+};
 
 /// Each removed API version, the Kubernetes version that removed it, and its replacement.
 const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [

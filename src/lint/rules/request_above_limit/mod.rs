@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 308, name: "request-above-limit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[],
     suppresses: &[],

@@ -5,13 +5,14 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::retention::{LONGEST_RETRY_SECONDS, Retention, approximate_duration};
 use crate::cluster::{Cluster, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::values::{PersistenceType, Traffic};
 
 pub(crate) const CODE: Code = Code { number: 608, name: "retention-exceeds-volume" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "manifests do not state the traffic")),
     manifest_checks: &[],
     suppresses: &[],
@@ -82,7 +83,10 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
             needed_gib
         )
     } else {
-        msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed_gib)
+        msg!(
+            "set `{}`, add broker groups, or lower `fileReservedTime`",
+            Edit::set("broker.persistence.size", format!("{}Gi", needed_gib))
+        )
     };
     Some(traffic.warning(CODE, message).help(help))
 }

@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 314, name: "role-and-id" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::File(check_role_and_id)],
     suppresses: &[Suppression::InFile(broker_name_clash::CODE)],

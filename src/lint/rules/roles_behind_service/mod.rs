@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 514, name: "roles-behind-service" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Service(check_mixed_backends), Check::Global(check_selector_without_pods)],
     suppresses: &[],

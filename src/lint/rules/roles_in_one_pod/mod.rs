@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 318, name: "roles-in-one-pod" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[
         Check::Server(BROKER_ROLES, check_colocated_roles),

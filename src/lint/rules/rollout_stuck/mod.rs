@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 336, name: "rollout-stuck" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(&[Role::Broker, Role::NameServer], check_rollout)],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],

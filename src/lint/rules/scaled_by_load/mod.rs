@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 317, name: "scaled-by-load" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(SERVER_ROLES, check_autoscaler)],
     suppresses: &[],

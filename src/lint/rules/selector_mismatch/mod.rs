@@ -8,8 +8,13 @@ use crate::yaml::Node;
 
 pub(crate) const CODE: Code = Code { number: 121, name: "selector-mismatch" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Workload(check_selector)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Workload(check_selector)],
+    suppresses: &[],
+};
 
 fn check_selector(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     use WorkloadKind::{DaemonSet, Deployment, StatefulSet};

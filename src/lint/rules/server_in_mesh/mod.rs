@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 343, name: "server-in-mesh" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "the model has no Pod labels or annotations")),
     manifest_checks: &[Check::Server(&[Role::Broker, Role::Controller, Role::NameServer], check_server)],
     suppresses: &[],
@@ -25,7 +26,8 @@ const HELP: &str = "keep brokers, controllers and name servers out of the mesh; 
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut fields = BTreeSet::new();
-    let servers = cluster.processes().filter(|it| matches!(it.role, Role::Broker | Role::Controller | Role::NameServer));
+    let servers =
+        cluster.processes().filter(|it| matches!(it.role, Role::Broker | Role::Controller | Role::NameServer));
     // Several servers can inherit one top-level field.
     for request in servers.filter_map(|server| server.mesh_request.as_ref()).filter(|it| fields.insert(&it.field)) {
         diagnostics.push(request.warning(CODE, message(request.value)).help(HELP));

@@ -8,6 +8,7 @@ pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(Role::ALL, check_service_name)],
     suppresses: &[],

@@ -7,7 +7,7 @@
 use super::{Check, LintContext, ModelCheck, Rule, Server};
 use crate::cluster::Role;
 use crate::cluster::model::{Model, ModelSource};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, Message, msg};
 use crate::discovery::Workload;
 use crate::values::{AntiAffinity, Mode};
 use crate::yaml::Node;
@@ -16,6 +16,7 @@ pub(crate) const CODE: Code = Code { number: 309, name: "shared-node" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Workload(check_operator_brokers), Check::Server(&[Role::Controller], check_controllers)],
     suppresses: &[],
@@ -23,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports replicated broker groups without required anti-affinity.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let input_kind = model.road;
+    let input_kind = model.source;
     for brokers in &model.brokers {
         let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
         // A group that is spread over several workloads is reported once, at the workload of its master.
@@ -50,11 +51,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the help text for values files. With too few nodes, required anti-affinity would leave a replica Pending.
-fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
+fn anti_affinity_help(has_enough_nodes: bool) -> Message {
     if has_enough_nodes {
-        "set `broker.antiAffinity: required`"
+        msg!("set `{}`", Edit::set("broker.antiAffinity", "required"))
     } else {
-        "if each replica can have its own node, set `broker.antiAffinity: required`"
+        msg!("if each replica can have its own node, set `broker.antiAffinity: required`")
     }
 }
 

@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 315, name: "slave-without-master" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_server), Check::Global(check_unreferenced_configs)],
     suppresses: &[],

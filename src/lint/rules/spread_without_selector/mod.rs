@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 340, name: "spread-without-selector
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     // `Both` with an empty model check, because `Values` would state that the rule cannot apply to manifests.
     model_check: Some(ModelCheck::Both(|_, _| (), check_values)),
     manifest_checks: &[Check::Workload(check_workload)],

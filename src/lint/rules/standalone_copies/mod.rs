@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 403, name: "standalone-copies" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(
         check_values,
         "manifests do not show the intended mode: each Pod is an independent broker",

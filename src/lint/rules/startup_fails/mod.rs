@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 344, name: "startup-fails" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "another chart's start script or image can change any setting")),
     manifest_checks: &[],
     suppresses: &[],

@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 601, name: "storage-ephemeral" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Server(BROKER_ROLES, check_scripted_store_path)],
     suppresses: &[],
@@ -21,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports brokers and controllers whose store is not on a persistent volume.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let input_kind = model.road;
+    let input_kind = model.source;
     for brokers in &model.brokers {
         let Some(store) = brokers.store.as_ref().ok().filter(|store| store.value == PersistenceType::EmptyDir) else {
             continue;

@@ -13,8 +13,13 @@ use crate::yaml::{FieldPath, Node};
 
 pub(crate) const CODE: Code = Code { number: 606, name: "store-not-writable" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_stores)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Global(check_stores)],
+    suppresses: &[],
+};
 
 /// The space-separated names of the cloud providers' storage classes that provision block devices.
 const BLOCK_STORAGE_CLASSES: &str =

@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 605, name: "store-shared" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_within_workload), Check::Global(check_across_workloads)],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],

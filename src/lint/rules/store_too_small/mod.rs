@@ -10,7 +10,7 @@ use super::{Check, LintContext, ModelCheck, Rule};
 use crate::cluster::model::{Model, ModelSource};
 use crate::cluster::retention::DEFAULT_FILE_BYTES;
 use crate::cluster::{ConfigEntry, Fact, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::k8s::size::{MIB, format_size};
 use crate::values::PersistenceType;
 
@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 604, name: "store-too-small" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Global(check_operator_stores)],
     suppresses: &[],
@@ -27,12 +28,12 @@ pub(super) const RULE: Rule = Rule {
 /// deletes, and one file that consumers still read. The consume queues and the index take the space of a third.
 const MIN_COMMIT_LOG_FILES: u64 = 3;
 
-/// Reports broker PVCs that are too small. `model.road` is the input kind: values or manifests.
+/// Reports broker PVCs that are too small. `model.source` is the input kind: values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         // An unknown config file may set any file size.
         if let (Ok(config), Some(size)) = (&brokers.config, &brokers.claim_size) {
-            diagnostics.extend(check_size(model.road, size, config).into_iter().collect());
+            diagnostics.extend(check_size(model.source, size, config).into_iter().collect());
         }
     }
 }
@@ -54,7 +55,7 @@ fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> 
             format_size(commit_log_file_size(config))
         ))
         .help(source.select_message(
-            msg!("set `broker.persistence.size: {}` or more", minimum),
+            msg!("set `{}` or more", Edit::set("broker.persistence.size", minimum)),
             msg!("request {} or more; expand existing PVCs first", minimum),
         )),
     )

@@ -11,6 +11,7 @@ pub(crate) const CODE: Code = Code { number: 410, name: "sync-waits-for-nobody" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: None,
     manifest_checks: &[
         Check::Server(BROKER_ROLES, check_missing_slave),

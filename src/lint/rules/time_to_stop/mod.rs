@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(BROKER_ROLES, check_grace_period)],
     suppresses: &[],

@@ -14,6 +14,7 @@ pub(crate) const CODE: Code = Code { number: 607, name: "timer-message-loss" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "a start script can turn the timer off outside the manifests")),
     manifest_checks: &[],
     suppresses: &[],

@@ -15,6 +15,7 @@ pub(crate) const CODE: Code = Code { number: 412, name: "tls-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "JVM options do not show how a certificate is renewed")),
     manifest_checks: &[],
     suppresses: &[],

@@ -13,6 +13,7 @@ pub(crate) const CODE: Code = Code { number: 310, name: "too-few-nodes" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "manifests do not list the nodes")),
     manifest_checks: &[],
     suppresses: &[],

@@ -6,8 +6,13 @@ use crate::lint::shared::harmful_setting::HarmfulSetting;
 
 pub(crate) const CODE: Code = Code { number: 333, name: "topics-by-mistake" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Setting(&AUTO_CREATE_TOPICS)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: false,
+    model_check: None,
+    manifest_checks: &[Check::Setting(&AUTO_CREATE_TOPICS)],
+    suppresses: &[],
+};
 
 const AUTO_CREATE_TOPICS: HarmfulSetting = HarmfulSetting {
     pattern: "autoCreateTopicEnable=true",

@@ -10,6 +10,7 @@ pub(crate) const CODE: Code = Code { number: 413, name: "unclean-master" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "a line check covers config files")),
     manifest_checks: &[Check::Setting(&UNCLEAN_ELECTION)],
     suppresses: &[],

@@ -22,6 +22,7 @@ pub(crate) const CODE: Code = Code { number: 302, name: "unknown-broker-key" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Both(check_model, sections::check_values)),
     manifest_checks: &[Check::Line(check_line), Check::Global(check_unread_files)],
     suppresses: &[],
@@ -46,7 +47,7 @@ const REMOVE_KEY_HELP: &str = "remove the key";
 
 /// Reports the broker config keys that are not in the key list of the brokers' RocketMQ version.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let input_kind = model.road;
+    let input_kind = model.source;
     for brokers in &model.brokers {
         let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
         // `rmq` generates some keys from other values, and always uses the names that the RocketMQ version expects.

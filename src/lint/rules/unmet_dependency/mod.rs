@@ -12,7 +12,7 @@ mod volumes;
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Cluster, ConfigEntry, naming};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg, nearest};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, Message, msg, nearest};
 use crate::rocketmq::Image;
 use crate::rocketmq::keys::{ConfigClass, ConfigFile, Dependency, OWN_PACKAGE};
 use crate::values::derived_keys::{CONFIG_SECTIONS, section_key, source_field};
@@ -23,6 +23,7 @@ pub(crate) const CODE: Code = Code { number: 342, name: "unmet-dependency" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Values(check_values, "another chart's image may contain any directory or class")),
     manifest_checks: &[],
     suppresses: &[],
@@ -42,7 +43,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     let warning = entry
                         .key
                         .warning(CODE, msg!("`{}` has no effect without the tiered storage plug-in", key.name));
-                    Some(warning.help(msg!("set `broker.config.{}: {}`", "messageStorePlugIn", TIERED_PLUG_IN)))
+                    Some(warning.help(msg!("set `{}`", Edit::set("broker.config.messageStorePlugIn", TIERED_PLUG_IN))))
                 }
                 Some(Dependency::Class) => {
                     entry.value.split(',').find_map(|class| check_class(cluster, &entry, class.trim()))
@@ -122,7 +123,7 @@ fn check_tiered_backend(cluster: &Cluster, plug_in: &ConfigEntry) -> Option<Diag
                 let message = msg!("`{}` is an in-memory backend, so tiered storage keeps no message", key.name);
                 let warning = cluster.brokers.config_entry(key.name).unwrap_or(plug_in).value.warning(CODE, message);
                 let class = format!("{OWN_PACKAGE}{on_files}");
-                return Some(warning.help(msg!("set `broker.config.{}: {}`", key.name, class)));
+                return Some(warning.help(msg!("set `{}`", Edit::set(&format!("broker.config.{}", key.name), class))));
             }
             Some(Dependency::Class) => uses_files |= value.ends_with(on_files),
             Some(Dependency::DataPath) if value.is_empty() => empty_path = Some(key.name),
@@ -149,5 +150,5 @@ fn check_kv_config(cluster: &Cluster) -> Option<Diagnostic> {
         CODE,
         "name servers without a volume cannot keep the KV config, which RocketMQ MQTT and ordered topics use",
     );
-    Some(warning.help(msg!("set `{}`", "namesrv.persistence.enabled: true")))
+    Some(warning.help(msg!("set `{}`", Edit::set("namesrv.persistence.enabled", true))))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::CODE;
 use crate::cluster::memory::{expected_usage, memory_limit};
 use crate::cluster::{Cluster, ConfigEntry};
-use crate::diagnostic::{Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, msg};
 use crate::k8s::size::{MIB, format_mebibytes};
 use crate::rocketmq::keys::{ConfigFile, NEEDS, Need, Setting};
 use crate::values::derived_keys::{CONFIG_SECTIONS, OTLP_HELP};
@@ -44,7 +44,7 @@ fn check_setting(cluster: &Cluster, entry: &ConfigEntry, choices: &[Setting]) ->
     }
     let (key, value) = choices.iter().find(|(key, _)| cluster.keys.table.broker_key(key).is_some())?;
     let warning = entry.key.warning(CODE, msg!("`{}` does not work without `{}={}`", entry.key.value, key, value));
-    Some(warning.help(msg!("set `broker.config.{}: {}`", key, value)))
+    Some(warning.help(msg!("set `{}`", Edit::set(&format!("broker.config.{}", key), value))))
 }
 
 fn check_memory(cluster: &Cluster, entry: &ConfigEntry, native_bytes: u64) -> Option<Diagnostic> {
@@ -53,7 +53,7 @@ fn check_memory(cluster: &Cluster, entry: &ConfigEntry, native_bytes: u64) -> Op
     let limit = memory_limit(&memory.resources).filter(|limit| limit.value < required)?;
     let message = "the brokers' memory limit does not cover RocksDB, so they can be OOMKilled under load";
     let note = msg!("its caches and write buffers grow to {}, outside the JVM's heap", format_mebibytes(native_bytes));
-    let help = msg!("set `{}: {}` or more", limit.field, format_mebibytes(required));
+    let help = msg!("set `{}` or more", Edit::set(&limit.field, format_mebibytes(required)));
     Some(entry.key.warning(CODE, message).note(note).help(help))
 }
 
@@ -69,7 +69,7 @@ fn check_trace_topic(cluster: &Cluster) -> Option<Diagnostic> {
         return None;
     }
     let warning = entry.key.warning(CODE, "traces are dropped, because no broker creates the trace topic");
-    Some(warning.help(msg!("set `broker.config.{}: {}`", "traceTopicEnable", "true")))
+    Some(warning.help(msg!("set `{}`", Edit::set("broker.config.traceTopicEnable", true))))
 }
 
 fn check_otlp(cluster: &Cluster) -> Option<Diagnostic> {

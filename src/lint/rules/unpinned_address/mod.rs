@@ -6,13 +6,14 @@
 
 use super::{ModelCheck, Rule};
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Code, Diagnostics, Edit, msg};
 use crate::values::{Exposure, PersistenceType};
 
 pub(crate) const CODE: Code = Code { number: 501, name: "unpinned-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(
         check_values,
         "a volume can pin a Pod to a node, which the Pod's manifest does not show",
@@ -42,7 +43,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     "with `external.type: hostNetwork`, a broker is reachable only at the address of the node it \
                      runs on",
                 )
-                .help("set `broker.persistence.type: local` to pin each broker to its node"),
+                .help(msg!("set `{}` to pin each broker to its node", Edit::set("broker.persistence.type", "local"))),
         );
     } else if !has_floating_address(cluster) {
         diagnostics.push(
@@ -51,10 +52,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .advertise
                 .warning(CODE, UNPINNED_ADDRESS_MESSAGE)
                 .note("if a node fails, external clients cannot reach its broker, even after it is rescheduled")
-                .help(
-                    "set `broker.persistence.type: local` to pin each broker to its node, or use one floating IP as \
+                .help(msg!(
+                    "set `{}` to pin each broker to its node, or use one floating IP as \
                      the address of all `nodes`",
-                ),
+                    Edit::set("broker.persistence.type", "local")
+                )),
         );
     }
 }

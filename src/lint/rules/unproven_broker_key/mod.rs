@@ -13,8 +13,13 @@ use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 406, name: "unproven-broker-key" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    blocks_production: true,
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
+    suppresses: &[],
+};
 
 /// A setting, and its effect on a replicated broker group.
 struct RiskySetting {

@@ -9,7 +9,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::model::{Brokers, Model, ModelSource};
 use crate::cluster::{Advertised, Cluster, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::lint::shared::data_loss_severity;
 use crate::rocketmq::Version;
 use crate::values::{Acknowledge, Mode};
@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Both(check_model, check_values)),
     manifest_checks: &[],
     suppresses: &[],
@@ -54,7 +55,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Reports controller mode on a version that limits a replica's address to 50 bytes. A Pod's DNS name is always longer.
 fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let advertises_dns_name = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
-    let is_values_input = model.road == ModelSource::Values;
+    let is_values_input = model.source == ModelSource::Values;
     let applies = mode == Mode::Controller && is_values_input && advertises_dns_name;
     (applies && version.is_v5() && !version.replicates_with_long_addresses()).then(|| {
         version
@@ -64,13 +65,13 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
                 msg!("replication does not work on RocketMQ {} with Pod DNS names", **version),
             )
             .note("before 5.1.1, a replica's address is limited to 50 bytes, and a Pod's DNS name is longer")
-            .help("set `version: 5.5.0`")
+            .help(msg!("set `{}`", Edit::set("version", "5.5.0")))
     })
 }
 
 /// Reports a version on which `mode` is unsupported, can lose topics, or is untested.
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
-    let input_kind = model.road;
+    let input_kind = model.source;
     let (is_values, version_number) = (input_kind == ModelSource::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a replicated broker group".to_owned() };
     if !version_number.is_v5() {
@@ -78,7 +79,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
             version
                 .error(CODE, msg!("{} requires RocketMQ 5, but the version is {}", subject, version_number))
                 .note("on 4.9, only `mode: dledger` provides automatic failover")
-                .help("set `mode: dledger`, or `version: 5.5.0` for a new cluster")
+                .help(msg!("set `{}`, or `version: 5.5.0` for a new cluster", Edit::set("mode", "dledger")))
         });
     }
     if mode == Mode::Controller && !version_number.starts_under_controllers() {
@@ -86,7 +87,10 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
             version
                 .error(CODE, msg!("brokers on RocketMQ {} do not start in controller mode", version_number))
                 .note("they exit with a NullPointerException (apache/rocketmq issue 6926)")
-                .help(input_kind.select_message("set `version: 5.5.0`", "use RocketMQ 5.5.0 or later")),
+                .help(
+                    input_kind
+                        .select_message(msg!("set `{}`", Edit::set("version", "5.5.0")), "use RocketMQ 5.5.0 or later"),
+                ),
         );
     }
     if version_number.replicas_lose_topics() {
@@ -102,7 +106,10 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
                      so a failover at that moment loses them",
                 )
                 .help(input_kind.select_message(
-                    "set `version: 5.5.0`; if losing topics is acceptable, set `acceptKnownDataLoss: true`",
+                    msg!(
+                        "set `{}`; if losing topics is acceptable, set `acceptKnownDataLoss: true`",
+                        Edit::set("version", "5.5.0")
+                    ),
                     "use RocketMQ 5.5.0 or later",
                 )),
         );
@@ -112,6 +119,6 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
         version
             .warning(CODE, msg!("{} is untested on RocketMQ {}", subject, version_number))
             .note("from 5.5.0 on, no acknowledged message was lost when our tests killed the master under load")
-            .help("set `version: 5.5.0`")
+            .help(msg!("set `{}`", Edit::set("version", "5.5.0")))
     })
 }

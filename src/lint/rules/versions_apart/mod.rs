@@ -9,6 +9,7 @@ pub(crate) const CODE: Code = Code { number: 332, name: "versions-apart" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: None,
     manifest_checks: &[Check::Server(Role::ALL, check_versions)],
     suppresses: &[],

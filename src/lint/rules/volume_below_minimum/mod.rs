@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 610, name: "volume-below-minimum" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "only values have a default size")),
     manifest_checks: &[],
     suppresses: &[],

@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 708, name: "vulnerable-version" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: true,
     model_check: Some(ModelCheck::Model(check_model)),
     manifest_checks: &[Check::Workload(check_operator_image), Check::Server(SERVER_ROLES, check_server_image)],
     suppresses: &[],
@@ -25,7 +26,7 @@ pub(super) const RULE: Rule = Rule {
 /// Reports vulnerable broker versions. If the input is a values file, the name servers run the same version, so their
 /// CVEs apply too.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let role = if model.road == ModelSource::Values { Role::NameServer } else { Role::Broker };
+    let role = if model.source == ModelSource::Values { Role::NameServer } else { Role::Broker };
     let versions = model.brokers.iter().filter_map(|brokers| brokers.version.as_ref().ok());
     diagnostics.extend(versions.filter_map(|version| check_version(role, version)).collect());
 }

@@ -8,7 +8,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::{Cluster, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Edit, msg};
 use crate::discovery::pinned::allowed_label_values;
 use crate::k8s::topology::{ZONE_LABEL, is_required_zone_spread, topology_key_location};
 use crate::k8s::view::PodSpec;
@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 339, name: "zone-count" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    blocks_production: false,
     model_check: Some(ModelCheck::Values(check_values, "only values have the field `zones`")),
     manifest_checks: &[],
     suppresses: &[],
@@ -66,7 +67,7 @@ fn check_count(cluster: &Cluster, zones: &Fact<u32>) -> Option<Diagnostic> {
         let help = if replicas < 3 {
             "to survive a zone outage, use `mode: controller` with 3 replicas in 3 zones".into()
         } else {
-            msg!("set `zones: {}`; the scheduler can still use any of your zones", replicas)
+            msg!("set `{}`; the scheduler can still use any of your zones", Edit::set("zones", replicas))
         };
         return Some(zones.warning(CODE, message).note("a broker group uses at most one zone per replica").help(help));
     }
@@ -80,6 +81,6 @@ fn check_count(cluster: &Cluster, zones: &Fact<u32>) -> Option<Diagnostic> {
     (zones.value == 2 && (loses_controller_quorum || loses_write_quorum)).then(|| {
         zones
             .warning(CODE, "two zones cannot both hold a quorum: the outage of one of them stops producers")
-            .help("set `zones: 3` if the Kubernetes cluster has a third zone")
+            .help(msg!("set `{}` if the Kubernetes cluster has a third zone", Edit::set("zones", 3)))
     })
 }

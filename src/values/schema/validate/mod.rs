@@ -193,7 +193,7 @@ impl Validator<'_> {
 
     fn check_k8s_schema(&mut self, target: FieldValue, fragment: Fragment) {
         for mut diagnostic in check_fragment(target.node, fragment, target.path).iter().cloned() {
-            diagnostic.help.get_or_insert_with(|| "see the Kubernetes API reference for this field".to_owned());
+            diagnostic.help.get_or_insert_with(|| "see the Kubernetes API reference for this field".into());
             self.report(diagnostic);
         }
     }

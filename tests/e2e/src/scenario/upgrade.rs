@@ -30,45 +30,23 @@ pub const SCENARIO: Scenario = Scenario {
             under load; no message is lost",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
-    run: |harness, measured| run(harness, measured, OLDEST_RELEASE, None),
-};
-
-pub const WITH_COORDINATOR: Scenario = Scenario {
-    name: "upgraded-coordinator",
-    description: "like `upgraded`, but from a later rmq version that rendered coordinator sidecars and a topics Job",
-    run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, None),
-    ..SCENARIO
+    run: |harness, measured| run(harness, measured, None),
 };
 
 pub const BY_HELM: Scenario = Scenario {
     name: "upgraded-helm",
     description: "like `upgraded`, but with Helm 3, which deletes the old ConfigMap while the old brokers still run",
     tools: &[ROCKETMQ_5, Tool::Helm],
-    run: |harness, measured| run(harness, measured, OLDEST_RELEASE, Some(&Helm::v3(&harness.testbed)?)),
+    run: |harness, measured| run(harness, measured, Some(&Helm::v3(&harness.testbed)?)),
     ..SCENARIO
 };
 
-pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
-    name: "upgraded-coordinator-helm",
-    description: "like `upgraded-coordinator`, but with Helm 4, which also deletes the old ConfigMap",
-    run: |harness, measured| run(harness, measured, COORDINATOR_RELEASE, Some(&Helm::v4(&harness.testbed)?)),
-    ..BY_HELM
-};
-
-/// The manifests that earlier `rmq` versions rendered for `small.yaml`. Do not edit: they represent live clusters.
-const RELEASED_MANIFESTS_DIR: &str = "tests/e2e/released";
+/// What the oldest supported `rmq` rendered for `small.yaml`. Do not edit: it represents a live cluster.
+const OLD_MANIFESTS: &str = "tests/e2e/released/controller.yaml";
 const NAMESPACE: &str = "upgraded";
 
 /// The value that the changelog's upgrade steps add for a running cluster.
 pub(super) const PIN: &str = "protectClaims=false";
-
-/// The name of a manifest file in tests/e2e/released, and the `rmq render` arguments with which it was rendered.
-type ReleasedManifest = (&'static str, &'static [&'static str]);
-
-/// The manifests of the oldest `rmq` version from which an upgrade is supported.
-const OLDEST_RELEASE: ReleasedManifest = ("controller.yaml", &[]);
-/// The manifests of a later `rmq` version, which have coordinator sidecars and a topics Job.
-const COORDINATOR_RELEASE: ReleasedManifest = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
 
 /// The ConfigMap in which earlier `rmq` versions stored the brokers' probe and preStop scripts.
 const OLD_SCRIPTS_CONFIG_MAP: &str = "rocketmq-broker-config-controller";
@@ -79,18 +57,12 @@ const REPLACE_TIMEOUT: Duration = Duration::from_mins(8);
 
 /// Installs the old manifests and upgrades them under load. Uses Helm if `helm` is set, and applies them directly
 /// otherwise.
-fn run(
-    harness: &mut Harness,
-    measured: &mut Measurements,
-    (file, arguments): ReleasedManifest,
-    helm: Option<&Helm>,
-) -> Result<()> {
+fn run(harness: &mut Harness, measured: &mut Measurements, helm: Option<&Helm>) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     // Render the current manifests without applying them, because the old ones are installed first.
-    let release =
-        Release::prepare(testbed, NAMESPACE, &[arguments, &["--set", PIN, "--set", OPEN]].concat(), |_| Ok(()))?;
-    let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
+    let release = Release::prepare(testbed, NAMESPACE, &["--set", PIN, "--set", OPEN], |_| Ok(()))?;
+    let old = fs::read_to_string(testbed.tools.project.join(OLD_MANIFESTS))?;
     match helm {
         Some(helm) => Assertion::Helm.label_error(install(helm, &release, &old))?,
         None => Assertion::ApiServer.label_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
@@ -105,10 +77,6 @@ fn run(
         }
         Assertion::Rollout.label_error(await_brokers_replaced(brokers))
     })?;
-    if release.topics_job_name().is_ok() {
-        let (succeeded, log) = release.await_topics_job()?;
-        Assertion::TopicSynced.check(succeeded, || log)?;
-    }
     harness.delete_release(&release)
 }
 

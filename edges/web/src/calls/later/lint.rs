@@ -58,7 +58,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     });
     let translate =
         |message: &Message| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
-    let unchecked_components = result.unseen_said.iter().map(translate).collect();
+    let unchecked_components = result.unseen.iter().map(translate).collect();
     let component_count = result.seen;
     let mut diagnostics = lint::apply_ignores(sources, &files, &result.findings);
     for (source, skipped) in skipped_files {

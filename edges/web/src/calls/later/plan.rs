@@ -5,7 +5,7 @@ use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::k8s::documents;
-use rmq::output::assessment;
+use rmq::output::plan;
 use rmq::pipeline;
 use rmq::values::Input;
 use serde::Deserialize;

@@ -52,6 +52,7 @@ pub struct Plan {
     /// The number of added objects.
     added: usize,
     /// The changes whose effect `rmq plan` cannot assess.
+    #[serde(rename = "notAssessed")]
     unknown: Vec<Value>,
 }
 
@@ -74,7 +75,7 @@ impl Plan {
 
     /// Returns the objects that the API server will reject, according to the plan.
     fn rejected_objects(&self) -> BTreeSet<String> {
-        let rejected = self.effects.iter().filter(|effect| effect.severity == "refused");
+        let rejected = self.effects.iter().filter(|effect| effect.severity == "rejected");
         rejected.flat_map(|effect| effect.objects.clone()).collect()
     }
 }

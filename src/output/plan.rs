@@ -5,7 +5,7 @@ use super::{json, one_line};
 use crate::diagnostic::Message;
 use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
-use crate::plan::{Assessment, ChangeNote, Effect, Severity};
+use crate::plan::{ChangeNote, Effect, Plan, Severity};
 
 const UNCHANGED: Localized = Localized("No changes.", "没有任何变化。");
 const COMPARED_OBJECTS_UNCHANGED: Localized =
@@ -70,15 +70,14 @@ fn translate_sentence(message: &Message, language: Language) -> String {
     if text.ends_with(['.', '。']) { text } else { text + Localized(".", "。").text(language) }
 }
 
-/// Returns the first line: the worst effect, and whether the assessment is complete.
-fn summary(assessment: &Assessment, language: Language) -> String {
-    let plan = &assessment.plan;
+/// Returns the first line: the worst effect, and whether the plan is complete.
+fn summary(plan: &Plan, language: Language) -> String {
     let worst_effect = plan.effects.first();
-    let other_notable_effect = assessment.notable.and_then(|index| plan.effects.get(index));
+    let other_notable_effect = plan.notable.and_then(|index| plan.effects.get(index));
     let effects = [worst_effect, other_notable_effect];
     let mut parts: Vec<String> =
         effects.into_iter().flatten().map(|effect| translate_sentence(&effect.message, language)).collect();
-    let unassessed_sentence = match assessment.not_assessed.len() {
+    let unassessed_sentence = match plan.not_assessed.len() {
         0 => None,
         1 => Some(ONE_UNASSESSED_CHANGE.text(language).to_owned()),
         count => Some(MANY_UNASSESSED_CHANGES.format(language, &[&count.to_string()])),
@@ -93,12 +92,12 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         return parts.join(Localized(" ", "").text(language));
     }
     // `unrelated` counts the changed objects that do not belong to RocketMQ.
-    let has_rocketmq_changes = plan.changed + plan.added > assessment.unrelated;
-    let text = if has_rocketmq_changes || !assessment.harmless.is_empty() {
+    let has_rocketmq_changes = plan.changed + plan.added > plan.unrelated;
+    let text = if has_rocketmq_changes || !plan.harmless.is_empty() {
         ALL_CHANGES_HARMLESS
-    } else if assessment.unrelated > 0 {
+    } else if plan.unrelated > 0 {
         ONLY_UNRELATED_CHANGES
-    } else if assessment.not_compared.is_empty() {
+    } else if plan.not_compared.is_empty() {
         UNCHANGED
     } else {
         COMPARED_OBJECTS_UNCHANGED
@@ -113,28 +112,24 @@ struct Section {
 }
 
 /// Returns one section per effect, followed by a section for the unassessed changes, if there are any.
-fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
-    let effects = assessment.plan.effects.iter().enumerate();
+fn sections(plan: &Plan, language: Language) -> Vec<Section> {
+    let effects = plan.effects.iter().enumerate();
     let mut sections: Vec<Section> = effects
         .map(|(index, effect)| Section {
             heading: translate_sentence(&effect.message, language),
-            lines: effect_detail_lines(
-                effect,
-                assessment.printed_changes.get(index).unwrap_or(&effect.changes),
-                language,
-            ),
+            lines: effect_detail_lines(effect, plan.printed_changes.get(index).unwrap_or(&effect.changes), language),
         })
         .collect();
-    if !assessment.not_assessed.is_empty() {
+    if !plan.not_assessed.is_empty() {
         sections.push(Section {
             heading: NOT_ASSESSED.text(language).to_owned(),
-            lines: not_assessed_lines(&assessment.not_assessed, language),
+            lines: not_assessed_lines(&plan.not_assessed, language),
         });
     }
     sections
 }
 
-/// Returns the lines below an effect's heading: its objects, changes, help, commands and guide. Long lists end with
+/// Returns the lines below an effect's heading: its objects, changes, help and guide. Long lists end with
 /// `… +N`, the number of omitted entries.
 fn effect_detail_lines(effect: &Effect, changes: &[String], language: Language) -> Vec<String> {
     let mut lines = Vec::new();
@@ -144,7 +139,6 @@ fn effect_detail_lines(effect: &Effect, changes: &[String], language: Language) 
     }
     lines.extend(truncated_labels(changes, language).map(|change| format!("  {change}")));
     lines.extend(effect.help.iter().map(|help| translate_sentence(help, language)));
-    lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
     lines.extend(effect.guide.map(|guide| GUIDE_LINK.format(language, &[guide])));
     lines
 }
@@ -186,22 +180,22 @@ fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
 
 /// Returns the closing lines: the counts of harmless changes and unrelated objects, and the kinds that were not
 /// compared.
-fn count_lines(assessment: &Assessment, language: Language) -> Vec<String> {
-    let counts = [(assessment.harmless.len(), HARMLESS_COUNT), (assessment.unrelated, UNRELATED_COUNT)];
+fn count_lines(plan: &Plan, language: Language) -> Vec<String> {
+    let counts = [(plan.harmless.len(), HARMLESS_COUNT), (plan.unrelated, UNRELATED_COUNT)];
     let mut lines: Vec<String> = counts
         .iter()
         .filter(|(count, _)| *count > 0)
         .map(|(count, text)| text.format(language, &[&count.to_string()]))
         .collect();
-    if !assessment.not_compared.is_empty() {
-        lines.push(NOT_COMPARED.format(language, &[&one_line(&assessment.not_compared.join(", "))]));
+    if !plan.not_compared.is_empty() {
+        lines.push(NOT_COMPARED.format(language, &[&one_line(&plan.not_compared.join(", "))]));
     }
     lines
 }
 
-/// Returns the assessment as text.
-pub fn text(assessment: &Assessment, language: Language) -> String {
-    let (summary, sections) = (summary(assessment, language), sections(assessment, language));
+/// Returns the plan as text.
+pub fn text(plan: &Plan, language: Language) -> String {
+    let (summary, sections) = (summary(plan, language), sections(plan, language));
     let mut paragraphs = Vec::new();
     // Omit the summary if the first heading repeats it.
     if sections.first().is_none_or(|first| first.heading != summary) {
@@ -210,41 +204,41 @@ pub fn text(assessment: &Assessment, language: Language) -> String {
     for Section { heading, lines } in sections {
         paragraphs.push(lines.iter().fold(heading, |text, line| text + "\n  " + line));
     }
-    paragraphs.push(count_lines(assessment, language).join("\n"));
+    paragraphs.push(count_lines(plan, language).join("\n"));
     paragraphs.retain(|paragraph| !paragraph.is_empty());
     paragraphs.join("\n\n") + "\n"
 }
 
-/// Returns the assessment as Markdown, for a pull request comment.
-pub fn markdown(assessment: &Assessment, language: Language) -> String {
-    let emoji = match assessment.plan.effects.first().map(|effect| effect.severity) {
+/// Returns the plan as Markdown, for a pull request comment.
+pub fn markdown(plan: &Plan, language: Language) -> String {
+    let emoji = match plan.effects.first().map(|effect| effect.severity) {
         // The API server rejects the change, or messages become unreadable or are lost.
-        Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
+        Some(Severity::Rejected | Severity::Unreadable | Severity::Loss) => "🛑",
         // Restarts, an outage, an effect on clients, or orphaned objects and deferred changes.
-        Some(Severity::Restart | Severity::Stop | Severity::Clients | Severity::Behind) => "⚠️",
-        _ if !assessment.not_assessed.is_empty() => "❓",
+        Some(Severity::Restart | Severity::Outage | Severity::Clients | Severity::Orphaned) => "⚠️",
+        _ if !plan.not_assessed.is_empty() => "❓",
         _ => "✅",
     };
-    let mut paragraphs = vec![format!("{emoji} **{}**", markdown_line(&summary(assessment, language)))];
-    for Section { heading, lines } in sections(assessment, language) {
+    let mut paragraphs = vec![format!("{emoji} **{}**", markdown_line(&summary(plan, language)))];
+    for Section { heading, lines } in sections(plan, language) {
         // The fence is longer than any run of backticks in the user's text.
         let longest = lines.iter().flat_map(|line| line.split(|ch| ch != '`')).map(str::len).max().unwrap_or(0);
         let fence = "`".repeat(longest.max(2) + 1);
         paragraphs.push(format!("- {}\n  {fence}text\n  {}\n  {fence}", markdown_line(&heading), lines.join("\n  ")));
     }
-    paragraphs.extend(count_lines(assessment, language).iter().map(|line| markdown_line(line)));
+    paragraphs.extend(count_lines(plan, language).iter().map(|line| markdown_line(line)));
     paragraphs.join("\n\n") + "\n"
 }
 
-/// Returns the fields of [`Assessment`] as JSON, with the highest severity and the summary line.
-pub fn json(assessment: &Assessment) -> String {
+/// Returns the fields of [`Plan`] as JSON, with the highest severity and the summary line.
+pub fn json(plan: &Plan) -> String {
     #[derive(serde::Serialize)]
     struct Document<'a> {
         severity: Option<Severity>,
         summary: String,
         #[serde(flatten)]
-        assessment: &'a Assessment,
+        plan: &'a Plan,
     }
-    let severity = assessment.plan.effects.first().map(|effect| effect.severity);
-    json::document(&Document { severity, summary: summary(assessment, Language::English), assessment })
+    let severity = plan.effects.first().map(|effect| effect.severity);
+    json::document(&Document { severity, summary: summary(plan, Language::English), plan })
 }
