@@ -71,8 +71,8 @@ section! {
     /// The Prometheus exporter for RocketMQ 4.9.x, which has no built-in metrics.
     Exporter { #[serde(flatten)] workload: Workload };
     "image" image: String = Kind::optional_text(&format::IMAGE),
-        "The exporter image. There is no default, because RocketMQ does not publish one.",
-        "exporter 的镜像。没有默认值，因为官方未发布镜像。";
+        "The exporter image. There is no default, because `rmq` is not tested with one.",
+        "exporter 的镜像。没有默认值，因为 `rmq` 未用任何 exporter 镜像测试过。";
 }
 
 section! {
