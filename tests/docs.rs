@@ -226,8 +226,7 @@ fn the_index_links_to_every_page() {
     let linked: Vec<PathBuf> =
         linked_files(&read(&docs.join("README.md"))).iter().map(|link| docs.join(link)).collect();
     for page in ["docs", "docs/guides", "docs/contributing"].map(pages_in).concat() {
-        // Only the upgrade guide links to the page for earlier builds.
-        let is_listed = !page.ends_with("README.md") && !page.ends_with("earlier-builds.md");
+        let is_listed = !page.ends_with("README.md");
         assert_eq!(linked.contains(&page), is_listed, "{}", page.display());
     }
 }

@@ -93,7 +93,7 @@ pub(super) fn assess_provider(pair: &ObjectPair<'_>, new_class: Option<&str>) ->
     if new_class == Some(PROVIDER_CLASS) && mounts_provider(&pair.new) {
         let message = msg!("ACL denies requests that it did not check before: some clients need additional rules");
         let help = msg!("Afterwards, rotate the administrator's password");
-        return Effect::new(Severity::Clients, message).help(help).with_guide("earlier-builds.md").into();
+        return Effect::new(Severity::Clients, message).help(help).with_guide("renew.md").into();
     }
     if new_class.is_some_and(|class| !class.is_empty()) || !names_provider(&pair.old) {
         return NOT_ASSESSED;
