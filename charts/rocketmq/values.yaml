@@ -67,15 +67,15 @@ version: "5.5.0"
 #     # The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static
 #     # volumes without a class. See docs/storage.md.
 #     storageClass: ""
-#     # The size of each broker's volume. If unconsumed messages fill 85% of it, the broker rejects
+#     # The size of each broker's volume. If unconsumed messages nearly fill it, the broker rejects
 #     # new ones. Set `traffic` to calculate how long a backlog it holds.
 #     size: 20Gi
 
 # # The controllers, which elect a new master when a master fails. Only used with `mode: controller`.
 # # They carry no message traffic.
 # controller:
-#   # The size of each controller's volume. 1Gi is enough, but some clouds provision no disk below
-#   # 20Gi. Never delete more than one of these volumes.
+#   # The size of each controller's volume. 1Gi is enough, but some clouds provision no disk that
+#   # small. Never delete more than one of these volumes.
 #   size: 20Gi
 
 # # Access for clients outside the Kubernetes cluster. See docs/addresses.md.

@@ -139,9 +139,9 @@ section! {
          when the Pod is deleted.",
         "卷类型。`claim`：通过存储类创建 PVC。`local`：第 i 个副本使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：使用 Pod 所在节点的目录。`emptyDir`：Pod 删除后数据全部丢失。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each broker's volume. If unconsumed messages fill 85% of it, the broker rejects new ones. Set \
+        "The size of each broker's volume. If unconsumed messages nearly fill it, the broker rejects new ones. Set \
          `traffic` to calculate how long a backlog it holds.",
-        "每个 Broker 的卷大小。未消费的消息占到 85% 时，Broker 会拒绝新消息。设置 `traffic` 可算出它能容纳多久的堆积。";
+        "每个 Broker 的卷大小。未消费的消息快要占满时，Broker 会拒绝新消息。设置 `traffic` 可算出它能容纳多久的堆积。";
     "storageClass" storage_class: String = Kind::optional_text(&format::STORAGE_CLASS),
         "The StorageClass of the PVCs. If empty, the default StorageClass is used. `-` selects static volumes without \
          a class. See docs/storage.md.",

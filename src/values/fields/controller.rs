@@ -17,9 +17,9 @@ section! {
          `namesrv.replicas` is used instead.",
         "控制器的数量，过半在运行才能选出主 Broker。`placement: namesrv` 时以 `namesrv.replicas` 为准。";
     "size" size: Quantity = Kind::Amount { default: "1Gi", format: &format::SIZE },
-        "The size of each controller's volume. 1Gi is enough, but some clouds provision no disk below 20Gi. Never \
+        "The size of each controller's volume. 1Gi is enough, but some clouds provision no disk that small. Never \
          delete more than one of these volumes.",
-        "每个控制器的卷大小。1Gi 已足够，但有些云不提供小于 20Gi 的磁盘。这些卷绝不要删除两个或更多。";
+        "每个控制器的卷大小。1Gi 已足够，但有些云不提供这么小的磁盘。这些卷绝不要删除两个或更多。";
     "storageClass" storage_class: String = Kind::optional_text(&format::STORAGE_CLASS),
         "The StorageClass of the controllers' PVCs. Defaults to `broker.persistence.storageClass`.",
         "控制器的 PVC 使用的存储类，默认与 `broker.persistence.storageClass` 相同。";

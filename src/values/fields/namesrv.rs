@@ -44,8 +44,8 @@ section! {
         "Whether each name server keeps its KV config on a PVC. Otherwise, it rejects writes to that config.",
         "每个 NameServer 是否把 KV 配置保存在 PVC 上。否则它会拒绝写入 KV 配置。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each PVC. 1Gi is enough, but some clouds provision no disk below 20Gi.",
-        "每个 PVC 的大小。1Gi 已足够，但有些云不提供小于 20Gi 的磁盘。";
+        "The size of each PVC. 1Gi is enough, but some clouds provision no disk that small.",
+        "每个 PVC 的大小。1Gi 已足够，但有些云不提供这么小的磁盘。";
     "storageClass" storage_class: String = Kind::optional_text(&format::STORAGE_CLASS),
         "The StorageClass of the PVCs. Defaults to `broker.persistence.storageClass`.",
         "PVC 使用的存储类，默认与 `broker.persistence.storageClass` 相同。";
