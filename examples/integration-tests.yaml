@@ -1,5 +1,5 @@
 # The smallest cluster for integration tests: one name server, one broker and one proxy. It has no replication.
-# See docs/guides/integration-tests.md.
+# See docs/guides/local-clusters.md.
 mode: standalone
 version: 5.5.0
 

@@ -1,4 +1,4 @@
-//! The cluster of docs/guides/integration-tests.md.
+//! The cluster of docs/guides/local-clusters.md.
 
 use anyhow::Result;
 
@@ -13,7 +13,7 @@ use crate::scenario::{ROCKETMQ_5, RunTier, Scenario};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "smallest",
-    description: "after the commands of docs/guides/integration-tests.md, a client sends to the declared topic at once",
+    description: "after the commands of docs/guides/local-clusters.md, a client sends to the declared topic at once",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
@@ -26,7 +26,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     let shell = Shell::new(testbed, "smallest", &[])?;
     create_symlink(&testbed.tools.project.join("examples"), &shell.dir.join("examples"))?;
-    shell.run_step("docs/guides/integration-tests.md", "step: start")?;
+    shell.run_step("docs/guides/local-clusters.md", "step: start")?;
     let arguments = ["-f", "examples/integration-tests.yaml"];
     let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &arguments)?;
     let release = Release::from_objects(testbed, NAMESPACE, objects);
