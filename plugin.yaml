@@ -1,4 +1,4 @@
-# The plugin for Helm 3 and Helm 4. `cargo xtask dist` packages it; see docs/releases.md.
+# The plugin for Helm 3 and Helm 4. `cargo xtask dist` packages it; see docs/install.md.
 #
 # To work in both versions, this file must list each OS and have no top-level `command`. A package must contain
 # no other plugin.yaml: Helm uses the first one that it finds.

@@ -43,7 +43,7 @@ pub fn run() -> Result<()> {
         let title = format!("programs for {} on {}", platform.os, platform.arch);
         process::timed_step(&title, || check_programs(&artifacts, platform, &expected))?;
     }
-    process::timed_step("the commands in docs/releases.md", || check_documented_install(&artifacts))?;
+    process::timed_step("the commands in docs/install.md", || check_documented_install(&artifacts))?;
     process::timed_step("the image", || check_image(&artifacts, &expected))?;
     process::timed_step("krew", || check_krew(&artifacts, &expected))?;
     process::timed_step("the SBOM", || check_sbom(&artifacts))
@@ -102,7 +102,7 @@ fn add_missing_dll(program: &Path) -> Result<()> {
 
 /// Runs the documented install commands in a directory with the archives, and checks the installed program.
 fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
-    for page in ["docs/releases.md", "docs/zh/releases.md"] {
+    for page in ["docs/install.md", "docs/zh/install.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
         let mut scripts = casebook::markdown::blocks(&text, "sh");
         scripts.retain(|block| block.contains("~/.local/bin"));

@@ -1,4 +1,4 @@
-//! Runs the Helm commands in docs/releases.md verbatim, in a directory with the archives.
+//! Runs the Helm commands in docs/install.md verbatim, in a directory with the archives.
 
 use std::os::unix::fs::symlink;
 use std::path::Path;
@@ -9,7 +9,7 @@ use super::home::{CommandResult, Helm, HelmVersion};
 use super::{Fixture, archives::PLUGIN_NAMES};
 use crate::{dist, process};
 
-const DOC_PAGE: &str = "docs/releases.md";
+const DOC_PAGE: &str = "docs/install.md";
 /// The platform in the documented archive names.
 const DOCUMENTED_PLATFORM: &str = "linux-amd64";
 

@@ -50,7 +50,7 @@ fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
     let failed = helm.install_plugin(&package, &[])?;
     failed.expect_exit_code(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
     let link = helm.plugins_dir().join("rmq-wasm");
-    ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/releases.md says it does");
+    ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/install.md says it does");
     helm.run(&["neighbour"])?.expect_exit_code(
         1,
         "unknown command \"neighbour\"",

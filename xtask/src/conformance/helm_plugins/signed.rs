@@ -36,7 +36,7 @@ impl Drop for TempGpgHome {
     }
 }
 
-/// Signs copies of the archives as the release workflow does, and verifies them as docs/releases.md describes.
+/// Signs copies of the archives as the release workflow does, and verifies them as docs/install.md describes.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "signed")?;
     let release = helm_homes_dir().join("signed-release");
