@@ -1,4 +1,4 @@
-//! Runs the commands of docs/guides/disk.md while a client produces and consumes.
+//! Runs the commands of docs/guides/recover.md while a client produces and consumes.
 
 use std::fs;
 
@@ -14,13 +14,13 @@ use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
-    description: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
+    description: "docs/guides/recover.md under load: a broker resyncs onto a new disk, and then takes over as master",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
     run,
 };
 
-const GUIDE_PATH: &str = "docs/guides/disk.md";
+const GUIDE_PATH: &str = "docs/guides/recover.md";
 /// The broker whose disk the guide replaces.
 const FAILED_BROKER: &str = "rocketmq-broker-1";
 
@@ -42,9 +42,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
-    guide.ensure_refused(GUIDE_PATH, "replace", &[(FAILED_BROKER, &master.name)], "it is the master")?;
-    // Step `replace` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
-    guide.run_steps(&["replace", "over"])?;
+    guide.ensure_refused(GUIDE_PATH, "replace-broker", &[(FAILED_BROKER, &master.name)], "it is the master")?;
+    // Step `replace-broker` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
+    guide.run_steps(&["replace-broker", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
     // Kill up to two masters, so that the resynced broker is elected.
     let mut killed_masters = vec![faults::kill_master(&release, BROKER_GROUP)?];

@@ -26,7 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const GUIDE_PATH: &str = "docs/guides/grow-volume.md";
-const DISK_GUIDE_PATH: &str = "docs/guides/disk.md";
+const DISK_GUIDE_PATH: &str = "docs/guides/recover.md";
 
 /// Follows the guide under load: first expands the PVCs, which must restart no broker, and then replaces each PVC.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -53,7 +53,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             faults::stop_and_await_replacement(&release, &pod, measured)?;
             faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         }
-        guide.run_edited(DISK_GUIDE_PATH, "replace", &[("rocketmq-broker-1", &pod.name)])?;
+        guide.run_edited(DISK_GUIDE_PATH, "replace-broker", &[("rocketmq-broker-1", &pod.name)])?;
         guide.run_edited(DISK_GUIDE_PATH, "over", &[])?;
     }
     guide.run_steps(&["over"])?;

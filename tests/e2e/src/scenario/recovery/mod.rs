@@ -31,7 +31,6 @@ use crate::rocketmq::ledger::parse_read_messages;
 use crate::testbed::BROKERS_PER_GROUP;
 
 const PAGE: &str = "docs/guides/recover.md";
-const DISK_PAGE: &str = "docs/guides/disk.md";
 
 /// The Pod whose volume the guides replace.
 const EXAMPLE: &str = "rocketmq-broker-1";
@@ -143,11 +142,11 @@ impl<'a> Recovery<'a> {
         result.context(printed)
     }
 
-    /// Fails unless the deletion steps of both guides stop. `judge` is a running broker Pod.
+    /// Fails unless both deletion steps of the guide stop. `judge` is a running broker Pod.
     fn ensure_kept(&self, pod: &str, judge: &str, [in_rebuild, in_disk]: [&str; 2]) -> Result<()> {
         self.guide.ensure_refused(PAGE, "replace", &[(EXAMPLE, pod)], in_rebuild)?;
         let exec = format!("exec {judge}");
-        self.guide.ensure_refused(DISK_PAGE, "replace", &[(EXAMPLE, pod), ("exec rocketmq-broker-0", &exec)], in_disk)
+        self.guide.ensure_refused(PAGE, "replace-broker", &[(EXAMPLE, pod), ("exec rocketmq-broker-0", &exec)], in_disk)
     }
 
     /// Gives a broker a new volume, and fails unless the old one remains despite the policy of a cloud disk.
