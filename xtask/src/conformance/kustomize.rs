@@ -15,10 +15,10 @@ use crate::tools::go::{self, BuildMode};
 
 /// The expected number of StatefulSets: name servers, controllers and two broker groups.
 const EXPECTED_STATEFUL_SETS: usize = 4;
-const DOC_PAGE: &str = "docs/kustomize.md";
+const DOC_PAGE: &str = "docs/post-render.md";
 const KUSTOMIZE_BUILD_ARGS: [&str; 3] = ["build", "--enable-alpha-plugins", "--enable-exec"];
 
-/// Checks the behaviour that docs/kustomize.md describes.
+/// Checks the behaviour that docs/post-render.md describes.
 pub fn run() -> Result<()> {
     let fixture = Fixture::new()?;
     check_documented_examples(&fixture)?;
