@@ -348,7 +348,7 @@ fn yaml_examples_of_the_post_render_page_work() {
     let blocks = parse_page(&read(&project_root().join("docs/post-render.md"))).blocks;
     let yaml: Vec<String> =
         blocks.into_iter().filter(|(language, _)| language == "yaml").map(|(_, lines)| lines.join("\n")).collect();
-    let [cluster, config] = &yaml[..] else { panic!("{} YAML blocks", yaml.len()) };
+    let [cluster, config, ..] = &yaml[..] else { panic!("{} YAML blocks", yaml.len()) };
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("docs-post-render");
     std::fs::create_dir_all(&dir).unwrap();
     std::fs::write(dir.join("cluster.yaml"), cluster).unwrap();

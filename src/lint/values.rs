@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{check_cluster, without_ignored_warnings};
 use crate::cluster::{self, Cluster, RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, msg};
 use crate::load::rendered::MultiDocumentYaml;
 use crate::render::{self, Rendered, patch};
 use crate::values::schema::format;

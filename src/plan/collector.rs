@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
 use super::{ChangeNote, Effect, Plan, Severity};
-use crate::diagnostic::{Message, msg};
+use crate::diagnostic::Message;
 
 /// The tie-breaker for sorting effects of equal severity. Earlier variants are printed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

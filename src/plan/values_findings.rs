@@ -8,7 +8,7 @@ use super::collector::{EffectCollector, Rank};
 use super::comparison::Comparison;
 use super::findings::Finding;
 use super::verdict::unknown;
-use crate::diagnostic::{self, Diagnostic, Diagnostics, Message, msg};
+use crate::diagnostic::{self, Diagnostic, Diagnostics, msg};
 
 /// The code, the field and the message template of a finding.
 type Key<'a> = (u16, Option<&'a str>, &'a str);

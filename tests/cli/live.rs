@@ -10,7 +10,7 @@ use crate::rmq;
 const SNAPSHOT: &str = "tests/data/status/master-killed.json";
 
 /// Returns the working directory of tests/tools/kubectl/kubectl, for a namespace with these Pods.
-fn cluster(pods: &[(&str, &str, &str)]) -> TempDir {
+pub(super) fn cluster(pods: &[(&str, &str, &str)]) -> TempDir {
     let mut items: Vec<Value> = Vec::new();
     for (cluster, component, phase) in pods {
         let labels = json!({"app.kubernetes.io/instance": cluster, "app.kubernetes.io/component": component});
@@ -33,9 +33,13 @@ fn deployed(names: &[&str]) -> TempDir {
     cluster(&[]).with_file("objects.yaml", text.replace("\nmetadata:\n", "\nmetadata:\n  uid: a\n"))
 }
 
+/// Returns a `PATH` on which the scripted kubectl comes first.
+pub(super) fn scripted_path() -> String {
+    format!("{}/tests/tools/kubectl:{}", env!("CARGO_MANIFEST_DIR"), std::env::var("PATH").unwrap())
+}
+
 fn run_in(dir: &TempDir, command_line: &str) -> Invocation {
-    let path = format!("{}/tests/tools/kubectl:{}", env!("CARGO_MANIFEST_DIR"), std::env::var("PATH").unwrap());
-    rmq(command_line.split(' ')).current_dir(dir.path()).env("PATH", &path)
+    rmq(command_line.split(' ')).current_dir(dir.path()).env("PATH", &scripted_path())
 }
 
 fn assert_fails(dir: &TempDir, command_line: &str, expected: &str) {

@@ -21,6 +21,7 @@ mod escaping;
 mod explain;
 mod harden;
 mod helm;
+mod help_examples;
 mod hosts;
 mod images;
 mod init;

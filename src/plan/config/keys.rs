@@ -11,7 +11,6 @@ use crate::cluster::acl_users::PROXY_CACHE_SECONDS;
 use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY};
 use crate::cluster::threads::BROKER_POOL_SIZES;
 use crate::diagnostic::{Message, msg};
-use crate::plan::json::Lookup as _;
 use crate::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::plan::workload::{Context, StoreChange, is_tls_switched};
 use crate::plan::{Effect, Severity, retention, security};

@@ -23,7 +23,6 @@ use crate::diagnostic::msg;
 use crate::diagnostic::redact::MASK;
 use crate::discovery::volume::Volume;
 use crate::discovery::{Config, ConfigText, DiscoveredComponent, FileId, Image};
-use crate::rocketmq::Version;
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, check_value, for_version};
 pub(super) use addresses::assess_name_server_list;
 pub(super) use keys::PERM_WRITE;

@@ -67,7 +67,7 @@ fn risks(cluster: &Cluster) -> Vec<Message> {
         .flat_map(|group| &group.members)
         .any(|member| member.advertised.parse::<IpAddr>().is_err());
     if cluster.proxies.is_some() && advertises_names {
-        risks.push(msg!("proxies drop transaction checks, so open transactions are discarded"));
+        risks.push(msg!("proxies drop transaction checks, so open transactions stay open"));
     }
     if cluster.proxies.is_some() {
         risks.push(msg!("Go, Python and C# consumers stall after a proxy restart"));
