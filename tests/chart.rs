@@ -19,7 +19,7 @@ fn read_top_level_value(file: &str, key: &str) -> String {
 
 #[test]
 fn chart_versions_match_rmq_and_the_default_rocketmq_version() {
-    let default = values::load(&Sources::new(), &[]).value.unwrap().values.version;
+    let default = values::load(&Sources::new(), &[]).value.unwrap().values.version.clone();
     assert_eq!(read_top_level_value("Chart.yaml", "version"), env!("CARGO_PKG_VERSION"));
     assert_eq!(read_top_level_value("Chart.yaml", "appVersion"), default);
     assert_eq!(read_top_level_value("values.yaml", "version"), default);

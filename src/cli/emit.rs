@@ -7,7 +7,6 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg};
 use crate::i18n::Language;
 use crate::i18n::chinese;
-use crate::k8s::documents;
 use crate::load::input_kind::InputKind;
 use crate::output::text::{Colour, Context};
 use crate::output::{MessageFormat, concise, github, grouped, helm_findings, helm4, json, one_line, sarif, text};
@@ -145,7 +144,7 @@ impl Session {
     /// Formats diagnostics in the selected message format. `is_terminal` says whether the destination is a terminal.
     fn format(&self, diagnostics: &Diagnostics, is_terminal: bool) -> String {
         let language = io::language();
-        let text = match self.format {
+        match self.format {
             MessageFormat::Text => self.text_blocks(diagnostics, colour_mode(is_terminal)),
             MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
             MessageFormat::Json => json::lines(&self.sources, diagnostics),
@@ -153,9 +152,7 @@ impl Session {
                 sarif::sarif_document(&self.sources, diagnostics, |code| pages::summary_and_page(code, language))
             }
             MessageFormat::Github => github::workflow_commands(&self.sources, diagnostics),
-        };
-        // Input bytes that are not valid text were decoded to placeholders. Show them as question marks.
-        text.replace(documents::is_byte_placeholder, "?")
+        }
     }
 
     fn text_blocks(&self, diagnostics: &Diagnostics, colour: Colour) -> String {

@@ -1,5 +1,7 @@
 //! Builds [`Access`] from manifests: the endpoints that clients connect to. Warns about each setting that it assumes.
 
+use std::collections::BTreeMap;
+
 use super::endpoints::EndpointBuilder;
 use super::route::RouteKind;
 use super::topology::Topology;
@@ -177,6 +179,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
             source_ranges: service.map_or_default(|service| topology.source_ranges(service)),
             traffic_policy: if is_local { TrafficPolicy::Local } else { TrafficPolicy::Cluster },
             annotations: StringMap::new(),
+            services: BTreeMap::new(),
         },
     }
 }

@@ -1,5 +1,7 @@
 //! Finds the closest known name for a "did you mean" suggestion.
 
+use strsim::osa_distance;
+
 /// Returns the candidate that is closest to `name`, if it is close enough for `name` to be a typo.
 ///
 /// A case change counts as half an edit, and a transposition as one. At most a third of the word may differ.
@@ -20,45 +22,11 @@ pub(super) fn is_one_edit_away(a: &str, b: &str) -> bool {
 
 /// Returns the edit distance (optimal string alignment) in half edits. A case change costs 1, and other edits cost 2.
 fn edit_distance(a: &str, b: &str) -> usize {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     // `nearest` accepts at most four edits, so skip the calculation if the lengths differ by more.
-    if a.len().abs_diff(b.len()) > 4 {
+    if a.chars().count().abs_diff(b.chars().count()) > 4 {
         return usize::MAX;
     }
-    // `rows[i][j]` is the distance between the first `i` characters of `a` and the first `j` characters of `b`.
-    let mut rows = vec![vec![0; b.len() + 1]; a.len() + 1];
-    for (i, row) in rows.iter_mut().enumerate() {
-        row[0] = i * 2;
-    }
-    for (j, cell) in rows[0].iter_mut().enumerate() {
-        *cell = j * 2;
-    }
-    for i in 1..=a.len() {
-        for j in 1..=b.len() {
-            // The cheapest of a deletion, an insertion and a substitution.
-            let mut best = (rows[i - 1][j] + 2)
-                .min(rows[i][j - 1] + 2)
-                .min(rows[i - 1][j - 1] + substitution_cost(a[i - 1], b[j - 1]));
-            // A transposition of two adjacent characters.
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                best = best.min(rows[i - 2][j - 2] + 2);
-            }
-            rows[i][j] = best;
-        }
-    }
-    rows[a.len()][b.len()]
-}
-
-/// Returns the cost of replacing `a` with `b`, in half edits.
-fn substitution_cost(a: char, b: char) -> usize {
-    const CASE_CHANGE_COST: usize = 1;
-    if a == b {
-        0
-    } else if a.eq_ignore_ascii_case(&b) {
-        CASE_CHANGE_COST
-    } else {
-        2
-    }
+    osa_distance(a, b) + osa_distance(&a.to_ascii_lowercase(), &b.to_ascii_lowercase())
 }
 
 #[cfg(test)]

@@ -34,8 +34,8 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, msg};
 use crate::discovery::{Config, ConfigText, Inventory};
 use crate::yaml::Node;
 
+pub use crate::load::kind::SkippedFile;
 pub(crate) use crate::load::kind::has_rmq_specific_key;
-pub use crate::load::kind::{SkippedFile, decode_file};
 #[cfg(feature = "cli")]
 pub(crate) use crate::load::relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub(crate) use causes::root_causes;

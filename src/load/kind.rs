@@ -1,11 +1,9 @@
 //! Classifies an input file by its content rather than its name.
 
-use std::borrow::Cow;
-
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::{Location, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+use crate::diagnostic::{Diagnostic, Message, code, msg};
 use crate::discovery::{ConfigMap, ConfigText, ObjectPath};
 use crate::k8s::documents;
 use crate::k8s::view::{Container, POD_SPEC_PATH, PodSpec, WorkloadKind};
@@ -143,19 +141,6 @@ pub(super) fn has_only_values_keys(fields: &Mapping) -> bool {
 /// Returns true for a top-level key of `rmq` values, or for `global`, which Helm passes to every subchart.
 pub(crate) fn is_values_key(name: &str) -> bool {
     name == "global" || values_keys().any(|key| key == name)
-}
-
-/// Decodes a file as UTF-8. A RocketMQ config file is decoded lossily: Java accepts any encoding, and GBK comments are
-/// common.
-///
-/// # Diagnostics
-/// `NOT_UTF8` for any other file that is not valid UTF-8.
-pub fn decode_file(file_name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
-    match String::from_utf8_lossy(&bytes) {
-        // `from_utf8_lossy` returns `Owned` only if it replaced invalid bytes. A NUL byte marks a binary file.
-        Cow::Owned(text) if !text.contains('\0') && is_config(file_name, &text) => Ok(text),
-        _ => documents::utf8(file_name, bytes),
-    }
 }
 
 /// Returns true if the text is a standalone RocketMQ config file.

@@ -1,7 +1,6 @@
 //! Formats the names, durations and sizes in findings.
 
 use crate::diagnostic::{Message, msg};
-use crate::k8s::documents;
 use crate::k8s::size::{Scaled, scale};
 
 /// The number of characters at which a string from a snapshot is cut. RocketMQ allows 255 for a consumer group.
@@ -15,7 +14,7 @@ const MAX_LISTED_NAMES: usize = 3;
 pub(crate) fn printable(text: &str) -> String {
     let replace = |character: char| match character {
         '`' => '\'',
-        _ if character.is_control() || documents::is_byte_placeholder(character) => '?',
+        _ if character.is_control() => '?',
         _ => character,
     };
     let mut characters = text.chars().map(replace);

@@ -373,7 +373,7 @@ mod tests {
         let source = Sources::default().add("list.yaml", "");
         let refusal = build_tree(Builder::for_skim(source), &text, Span::new(0, text.len())).unwrap_err();
         let refusal = refusal.into_diagnostic(source);
-        assert_eq!(refusal.message, "the document has more than 10,000,000 values");
+        assert_eq!(refusal.message.as_str(), "the document has more than 10,000,000 values");
         assert_eq!(refusal.location.unwrap().span.range().start, "x: ".len());
     }
 }

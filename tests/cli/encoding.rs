@@ -1,4 +1,4 @@
-//! Files with a byte order mark, UTF-16 or CRLF: every command reads them, and output keeps the input's encoding.
+//! Files with a byte order mark, UTF-16 or CRLF: every command reads them, and edited output is UTF-8.
 
 use support::TempDir;
 
@@ -13,12 +13,13 @@ const COREFILE: &str = ".:53 {\r\n    errors # 错误\r\n}\r\n";
 /// Encodes a text as an editor would save it.
 type Encode = fn(&str) -> Vec<u8>;
 
-/// UTF-8, UTF-16LE and UTF-16BE, each with a byte order mark.
-const BOM_ENCODERS: [Encode; 3] =
-    [|text| ["\u{feff}", text].concat().into_bytes(), utf16_le_with_bom, |text| utf16_be(&["\u{feff}", text].concat())];
-/// UTF-8, UTF-16LE and UTF-16BE, each with and without a byte order mark.
-const ENCODERS: [Encode; 6] =
-    [BOM_ENCODERS[0], BOM_ENCODERS[1], BOM_ENCODERS[2], utf16_le, utf16_be, |text| text.as_bytes().to_vec()];
+/// UTF-8, and then UTF-8, UTF-16LE and UTF-16BE with a byte order mark.
+const ENCODERS: [Encode; 4] = [
+    |text| text.into(),
+    |text| ["\u{feff}", text].concat().into_bytes(),
+    utf16_le_with_bom,
+    |text| utf16_be(&["\u{feff}", text].concat()),
+];
 
 fn utf16_le(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
@@ -72,7 +73,7 @@ fn line_and_column_are_independent_of_the_encoding() {
 }
 
 #[test]
-fn post_render_keeps_the_encoding() {
+fn post_render_keeps_unrelated_bytes_and_edits_as_utf8() {
     let dir = TempDir::new().with_file("images.yaml", utf16_le_with_bom("images: {registry: registry.example:5000}\n"));
     let expanded = rmq(["post-render"]).stdin(CLUSTER_DOCUMENT).run().success();
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec:\n  containers:\n  - image: nginx:1\n";
@@ -85,16 +86,15 @@ fn post_render_keeps_the_encoding() {
         assert_eq!(run(&["--harden"], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
         let stream = |middle: &str| format!("{UNRELATED_CONFIG_MAP}---\n{middle}---\n{UNRELATED_CONFIG_MAP}");
         let expanded_in_stream = stream(expanded.strip_prefix("---\n").unwrap());
-        assert_eq!(run(&[], &stream(CLUSTER_DOCUMENT)), (0, encode(&expanded_in_stream)));
-        // The byte order mark stays at the start even if the first document is replaced.
-        assert_eq!(run(&[], CLUSTER_DOCUMENT), (0, encode(&expanded)));
+        assert_eq!(run(&[], &stream(CLUSTER_DOCUMENT)), (0, expanded_in_stream.into()));
+        assert_eq!(run(&[], CLUSTER_DOCUMENT), (0, expanded.clone().into()));
         let mirrored = pod.replace("nginx:1", "registry.example:5000/nginx:1");
-        assert_eq!(run(&["--config", "images.yaml"], &stream(pod)), (0, encode(&stream(&mirrored))));
+        assert_eq!(run(&["--config", "images.yaml"], &stream(pod)), (0, stream(&mirrored).into()));
     }
 }
 
 #[test]
-fn hosts_files_and_corefiles_keep_their_encoding() {
+fn hosts_files_and_corefiles_are_never_written_back_with_losses() {
     let config_map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns}\ndata:\n  Corefile: |\n    .:53 {\n        errors # 错误\n    }\n";
     let values = ["-f", "examples/three-nodes.yaml", "-n", "mq"];
     for (args, text) in [
@@ -109,20 +109,12 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
         let expected = String::from_utf8(expected).unwrap();
         assert!(code == 0 && (expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2")), "{expected}");
         for encode in ENCODERS {
-            assert_eq!(run(&[], encode(text)), (0, encode(&expected)));
-            assert_eq!(run(&["--remove"], encode(&expected)), (0, encode(text)));
+            assert_eq!(run(&[], encode(text)), (0, expected.clone().into()));
+            assert_eq!(run(&["--remove"], encode(&expected)), (0, text.into()));
         }
-        // The comment below is not valid UTF-8. It has a GBK character whose last byte is `{`, and bytes that happen to
-        // be valid UTF-8. It also has a code point that `rmq` uses internally to preserve invalid bytes.
-        let invalid = b"\xb1\xbe\xbb\xfa\x81\x7b \xc4\xa3 \xe4\xb8 \xf4\x8f\xba\x80 \x85\xa0\xff";
-        let text = [text.as_bytes(), b"#", invalid, b"\r\n"].concat();
-        let (code, merged) = run(&[], text.clone());
-        assert!(
-            code == 0 && merged.windows(invalid.len()).any(|part| part == invalid),
-            "{}",
-            String::from_utf8_lossy(&merged)
-        );
-        assert_eq!(run(&["--remove"], merged), (0, text));
+        let gbk = [text.as_bytes(), b"# \xb1\xbe\xbb\xfa\r\n"].concat();
+        let stderr = rmq(args.iter().chain(&values)).stdin(gbk).run().failure();
+        assert!(stderr.contains("RMQ006") && stderr.contains(":3 are not valid UTF-8"), "{stderr}");
     }
 }
 
@@ -136,14 +128,6 @@ fn a_diff_is_printed_as_utf8() {
 }
 
 #[test]
-fn invalid_bytes_are_shown_as_question_marks() {
-    let args = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "mq", "--apply", "-"];
-    // The line conflicts with the broker's address, so the error quotes it. Its comment has two invalid UTF-8 bytes.
-    let stderr = rmq(args).stdin(b"10.0.0.9 rocketmq-broker-1 # \xb1\xbe\n").run().failure();
-    assert!(stderr.contains("<stdin>:1:1") && stderr.contains("broker-1 # ??\n"), "{stderr}");
-}
-
-#[test]
 fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let lone_surrogate = [0xd800_u16, 0x41].map(u16::to_le_bytes).concat();
     let text = utf16_le_with_bom(&format!("{CLUSTER_DOCUMENT}# 中"));
@@ -152,7 +136,9 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
         // A single extra byte is half of a UTF-16 code unit.
         ([text.clone(), vec![b'\n']].concat(), ":4:4 are not valid UTF-16"),
         ([text.clone(), lone_surrogate].concat(), ":4:4 are not valid UTF-16"),
-        (utf32("\u{feff}a: b\n"), "the file appears to be UTF-32"),
+        (utf32("\u{feff}a: b\n"), "recreate the file as UTF-8"),
+        (utf16_le(CLUSTER_DOCUMENT), "UTF-16"),
+        (utf16_be(CLUSTER_DOCUMENT), "UTF-16"),
         ([CLUSTER_DOCUMENT.as_bytes(), b"# \xd6\xd0\n"].concat(), ":4:3 are not valid UTF-8"),
     ] {
         let dir = TempDir::new().with_file("file", &bytes);
@@ -173,18 +159,18 @@ fn encodings_mixed_by_powershell_are_rejected_with_that_cause() {
         (
             &["render", "-f", "-"][..],
             append_utf16("broker: {groups: 2}\n", "mode: controller\n"),
-            ":2:1 are not valid UTF-8",
+            ":2:2 are not valid UTF-8",
         ),
         (
             &["post-render"],
             append_utf16(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")),
-            ":5:1 are not valid UTF-8",
+            ":5:2 are not valid UTF-8",
         ),
-        (&["post-render"], utf16_le_with_bom(&double_encoded), ":1:3 are not valid UTF-8"),
-        (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], append_utf16("::1 a\n", "::1 b\n"), ":2:1 are"),
+        (&["post-render"], utf16_le_with_bom(&double_encoded), ":1:4 are not valid UTF-16"),
+        (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], append_utf16("::1 a\n", "::1 b\n"), ":2:2 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();
-        assert!(stderr.contains(expected) && stderr.contains("as written by `>>` in PowerShell"), "{args:?}: {stderr}");
+        assert!(stderr.contains(expected) && stderr.contains("`>>` in PowerShell"), "{args:?}: {stderr}");
     }
 }
 

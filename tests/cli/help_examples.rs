@@ -1,5 +1,7 @@
 //! Runs every `rmq` command in the examples of `--help`.
 
+#![cfg(unix)]
+
 use support::TempDir;
 
 use crate::live::{cluster, scripted_path};

@@ -33,10 +33,10 @@ fn binary_or_invalidly_encoded_input_is_rejected() {
     let command = rmq(["render", "-f", "latin1.yaml", "-f", "utf16.yaml", "--message-format", "concise"]);
     assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
     rmq: error[RMQ006] the bytes at latin1.yaml:2:7 are not valid UTF-8
-    rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not valid UTF-16
+    rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not valid UTF-16LE
     ");
     let stderr = rmq(["render", "-f", "-"]).stdin(b"\x1f\x8b\x08\0".to_vec()).run().failure();
-    assert!(stderr.contains("the file appears to be gzip-compressed: decompress it"), "{stderr}");
+    assert!(stderr.contains("a NUL indicates a binary file"), "{stderr}");
 }
 
 #[test]

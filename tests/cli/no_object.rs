@@ -27,7 +27,7 @@ fn an_error_message_given_as_input_is_quoted_in_the_diagnostic() {
         assert_eq!(rmq(["post-render", "--allow-empty"]).stdin(text).run().success(), text);
     }
     let gbk = b"Error: \xb2\xbb\xca\xc7\n";
-    assert!(rmq(["post-render"]).stdin(gbk).run().failure().contains("1 | Error: ?"));
+    assert!(rmq(["post-render"]).stdin(gbk).run().failure().contains("1 | Error: \u{fffd}"));
 }
 
 #[test]

@@ -28,7 +28,7 @@ const ADDRESSES: [&str; 6] = ["8.8.8.8", "10.2.0.1", "10.1.200.1", "10.1.1.1", "
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Source {
-    Pod { namespace: &'static str, pod_group: Option<&'static str>, app: Option<&'static str> },
+    Pod { namespace: &'static str, team: Option<&'static str>, app: Option<&'static str> },
     Address(&'static str),
 }
 
@@ -221,7 +221,7 @@ fn pods_that_the_comparison_of_ports_does_not_cover_are_never_harmless() {
     let server = |name: &str, program: &str| {
         workload(name, &format!("image: 'apache/rocketmq:5.5.0', command: [sh, {program}]"))
     };
-    let only_from = |role: &str, pod_group: &str| json!({"podSelector": {"matchLabels": {"role": role}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"team": team}}}]}]});
+    let only_from = |role: &str, team: &str| json!({"podSelector": {"matchLabels": {"role": role}}, "ingress": [{"from": [{"podSelector": {"matchLabels": {"team": team}}}]}]});
 
     let dashboard = workload("ui", "image: 'apacherocketmq/rocketmq-dashboard:2.1.0'");
     let [old, new] = ["a", "b"].map(|team| manifests(&[only_from("ui", team)]) + &dashboard);

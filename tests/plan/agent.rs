@@ -28,11 +28,6 @@ fn with_other_agent_build(manifests: &str) -> String {
     )
 }
 
-/// Returns the manifests without the `ConfigMap` that holds the agent.
-fn without_agent_config_map(manifests: &str) -> String {
-    manifests.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect::<Vec<_>>().join("---\n")
-}
-
 #[test]
 fn an_upgrade_from_the_shell_scripts_is_not_called_harmless() {
     let values = read("tests/e2e/values/small.yaml") + "protectClaims: false\nacl: {enabled: false}\n";

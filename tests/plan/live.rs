@@ -125,7 +125,7 @@ fn a_kind_missing_from_the_live_objects_is_not_compared() {
             .join("---\n")
     };
     let result = assess(&without("PodDisruptionBudget"), "");
-    assert!(result.not_compared == ["PodDisruptionBudget"] && result.unknown.is_empty(), "{}", plan_text(&result));
+    assert!(result.not_compared == ["PodDisruptionBudget"] && result.not_assessed.is_empty(), "{}", plan_text(&result));
     let result = assess(&without("ConfigMap"), "");
     assert!(result.effects.is_empty() && plan_text(&result).contains("include no ConfigMap"), "{}", plan_text(&result));
 }
@@ -146,7 +146,7 @@ fn other_objects_in_the_namespace_decide_the_verdict() {
             other("NetworkPolicy", "deny", "spec: {podSelector: {}, policyTypes: [Egress]}")
                 + &other("NetworkPolicy", "team", team_egress),
             "{}",
-            "- metadata.labels.pod_group",
+            "- metadata.labels.team",
         ),
         ("{}", other("Service", "shop", "spec: {selector: {app: shop}}"), "commonLabels: {app: shop}", "Not assessed"),
         (

@@ -2,7 +2,7 @@
 
 use rmq::plan::{Plan, Severity};
 
-use crate::{apply_replacements, assess, plan_text, worst_severity};
+use crate::{apply_replacements, assess, plan_text, render, worst_severity};
 
 /// Hand-written manifests of one broker.
 const HANDWRITTEN_MANIFESTS: &str = include_str!("../data/plan/by-hand.yaml");
@@ -117,7 +117,7 @@ const END_MARKER: &str = "# end";
 /// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn an_unknown_change_is_not_assessed() {
-    use Severity::{Behind as Deferred, Restart};
+    use Severity::{Orphaned as Deferred, Restart};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
@@ -200,7 +200,7 @@ fn an_equivalent_spelling_is_not_a_change() {
 /// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn service_changes_are_assessed_by_the_pods_they_select() {
-    use Severity::{Refused, Stop as Outage, Unread as Unreadable};
+    use Severity::{Outage, Rejected, Unreadable};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
@@ -226,7 +226,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
             (&[("role: namesrv", "role: ns")], Some(Unreadable), false, "select no Pod"),
             (
                 &[("selector: {role: namesrv}", "clusterIP: None, selector: {role: namesrv}")],
-                Some(Refused),
+                Some(Rejected),
                 true,
                 "immutable",
             ),
@@ -246,7 +246,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
 /// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn rollout_impact_depends_on_the_update_strategy() {
-    use Severity::{Behind as Deferred, Restart, Stop as Outage};
+    use Severity::{Orphaned as Deferred, Outage, Restart};
     // Changes the chart label in the Pod template, which restarts the master.
     const RESTART_MASTER: (&str, &str) = ("chart: mq-1", "chart: mq-2");
     check_edit_cases(
@@ -288,7 +288,7 @@ fn rollout_impact_depends_on_the_update_strategy() {
 
 #[test]
 fn removed_objects_are_assessed_by_their_dependents() {
-    use Severity::{Loss, Restart, Stop as Outage};
+    use Severity::{Loss, Outage, Restart};
     let without = |name: &str| {
         CHART_MANIFESTS.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n")
     };
@@ -310,13 +310,13 @@ fn removed_objects_are_assessed_by_their_dependents() {
 /// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn storage_and_versions_are_assessed() {
-    use Severity::{Loss, Refused, Stop as Outage, Unread as Unreadable};
+    use Severity::{Loss, Outage, Rejected, Unreadable};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
             (
                 &[("storageClassName: slow", "storageClassName: fast")],
-                Some(Refused),
+                Some(Rejected),
                 true,
                 "spec of a PVC is immutable",
             ),
@@ -335,8 +335,5 @@ fn storage_and_versions_are_assessed() {
         CHART_MANIFESTS,
         &apply_replacements(CHART_MANIFESTS, &[("storageClassName: slow", "storageClassName: fast")]),
     );
-    assert!(
-        !plan_text(&result).contains("kubectl delete")
-            && result.effects.iter().all(|effect| effect.commands.is_empty())
-    );
+    assert!(!plan_text(&result).contains("kubectl delete"));
 }

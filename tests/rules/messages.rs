@@ -19,7 +19,7 @@ pub(crate) fn lint_findings(files: &[(&str, &str)]) -> Vec<String> {
         assert_translated(finding);
         let line = finding.location.map_or(0, |at| sources.get(at.source).unwrap().position(at.span.start).line);
         let texts = [&finding.message].into_iter().chain(&finding.notes).chain(&finding.help);
-        let texts: Vec<&str> = texts.map(String::as_str).collect();
+        let texts: Vec<&str> = texts.map(rmq::diagnostic::Message::as_str).collect();
         format!("{line} {}[{}] {}", finding.severity.as_str(), finding.code, texts.join("; "))
     });
     lines.collect()

@@ -57,7 +57,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         let lines = session.report_to_result(access.try_map(|access| hosts::lines(&access, os, form)))?;
         return io::write_stdout(&lines);
     };
-    let (name, text, encoding) = inputs::read_with_encoding(path)?;
+    let (name, text) = inputs::read_edited_file(path)?;
     let checked = check_is_hosts_file(&name, &text);
     let file = session.sources.add(name, text);
     session.expect(file, inputs::CLUSTER_KINDS);
@@ -68,7 +68,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         hosts::upsert(&access, &session.sources, file).into()
     });
-    io::write_stdout_encoded(encoding, [session.report_to_result(edited)?.as_str()])
+    io::write_stdout(&session.report_to_result(edited)?)
 }
 
 /// Rejects a file of another format. The command would print that file in full, including any secrets.

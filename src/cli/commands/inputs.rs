@@ -7,8 +7,7 @@ use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, code, msg};
-use crate::k8s::documents::{self, Encoding};
-use crate::lint;
+use crate::k8s::documents;
 use crate::load::input_kind::InputKind;
 use crate::pipeline;
 use crate::render::shell_quote;
@@ -188,7 +187,7 @@ fn read_text(
     kinds: &'static [InputKind],
 ) -> Result<LoadedSource, Diagnostics> {
     let (name, bytes) = io::read(path, limits)?;
-    let text = lint::decode_file(&name, bytes)?;
+    let text = io::text::decode_input(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
         let error = Diagnostic::error(code::EMPTY_STREAM, "no input received on stdin");
         return Err(error
@@ -256,13 +255,11 @@ fn no_objects_error(location: Location, kinds: &[InputKind]) -> Diagnostics {
     error.help("regenerate the file; if it is meant to set no values, put `{}` in it").into()
 }
 
-/// Reads a file that the command edits and prints again. Returns its name, its text and its encoding.
-///
-/// Any encoding is accepted: non-ASCII characters occur only in comments, and their bytes are passed through.
-pub(super) fn read_with_encoding(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
+/// Reads a file that the command edits and prints again, so no byte may be lost. Returns its name and its text.
+pub(super) fn read_edited_file(path: &Path) -> Result<(String, String), Diagnostics> {
     let (name, bytes) = io::read(path, &io::TEXT_LIMITS)?;
-    let (text, encoding) = documents::decode_any(&name, bytes)?;
-    Ok((name, text, encoding))
+    let text = io::text::decode(&name, bytes, |_| false)?;
+    Ok((name, text))
 }
 
 /// Returns the path and content of each file that a `--set-file` expression names.

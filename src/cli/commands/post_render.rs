@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::cli::io::text::{Decoded, decode};
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostics, Report};
@@ -58,7 +59,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Ok(read) => read,
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
-    if let Some((result, is_hardening)) = try_pass_through(matches, session, config_file, &bytes) {
+    let decoded = Decoded::new(&bytes);
+    // A text search would miss the objects in UTF-16 without a byte order mark.
+    if decoded.find_nul().is_none()
+        && let Some((result, is_hardening)) = try_pass_through(matches, session, config_file, &decoded.text)
+    {
         write_report(matches, session, &result)?;
         let result = session.report_to_result(result)?;
         io::write_stdout_bytes(&bytes)?;
@@ -69,9 +74,10 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     // Input without Kubernetes objects is probably another tool's error message. Decode such input leniently, so that
     // it can be shown.
-    let has_no_objects = documents::is_without_objects(&documents::searchable(&bytes));
-    let decode = if has_no_objects { documents::decode_any } else { documents::decode };
-    let (text, encoding) = match decode(&name, bytes) {
+    let has_no_objects = documents::is_without_objects(decoded.text.as_bytes());
+    drop(decoded);
+    // With `--allow-empty`, such input is printed again.
+    let text = match decode(&name, bytes, |_| has_no_objects && !allows_empty(matches, session, config_file)) {
         Ok(read) => read,
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
     };
@@ -90,11 +96,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let resource_list = results::resource_list(&session.sources, manifests, &result);
     let outcome = session.report_to_result(result);
     if let Some(resource_list) = &resource_list {
-        io::write_stdout_encoded(encoding, [resource_list.as_str()])?;
+        io::write_stdout(resource_list)?;
     }
     let rendered = outcome?;
     if resource_list.is_none() {
-        io::write_stdout_encoded(encoding, rendered.texts(session.sources.text(manifests)))?;
+        io::write_stdout_chunks(rendered.texts(session.sources.text(manifests)))?;
     }
     if is_hardening {
         print_summary(matches, session, &rendered);
@@ -144,15 +150,24 @@ fn try_pass_through(
     matches: &ArgMatches,
     session: &Session,
     config_file: Option<SourceId>,
-    bytes: &[u8],
+    text: &str,
 ) -> Option<(PostRenderReport, bool)> {
+    let config = load_quietly(matches, session, config_file)?;
+    let result = pipeline::try_pass_through(text.as_bytes(), &config)?;
+    Some((result, config.harden))
+}
+
+fn allows_empty(matches: &ArgMatches, session: &Session, config_file: Option<SourceId>) -> bool {
+    load_quietly(matches, session, config_file).is_some_and(|config| config.allow_empty)
+}
+
+/// Returns the settings, or `None` if the config file has errors. The slow path reports them.
+fn load_quietly(matches: &ArgMatches, session: &Session, config_file: Option<SourceId>) -> Option<Config> {
     let config = match config_file {
         Some(config_file) => post_render::config::load(&session.sources, config_file).value?,
         None => Config::default(),
     };
-    let config = apply_flags(config, matches);
-    let result = pipeline::try_pass_through(bytes, &config)?;
-    Some((result, config.harden))
+    Some(apply_flags(config, matches))
 }
 
 /// Enables the settings that `--harden` and `--allow-empty` request, in addition to those of the config file.

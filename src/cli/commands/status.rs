@@ -8,7 +8,6 @@ use super::{Subcommand, flags, live, paths, string_arg, string_args};
 use crate::cli::emit::{Session, colour_mode};
 use crate::cli::io;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
-use crate::k8s::documents;
 use crate::lint;
 use crate::load::input_kind::InputKind;
 use crate::output;
@@ -115,7 +114,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let ignored = ignored_checks(matches)?;
     let snapshot = if let Some(path) = matches.get_one::<PathBuf>("file") {
         let (name, bytes) = io::read(path, &io::SNAPSHOT_LIMITS)?;
-        let (text, _) = documents::decode_any(&name, bytes)?;
+        let text = io::text::decode(&name, bytes, |_| true)?;
         let file = session.sources.add(name, text);
         session.expect(file, &[InputKind::Snapshot, InputKind::CollectorScript, InputKind::ToolError]);
         file
@@ -132,7 +131,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Some("json") => output::status::json(&status),
         _ => output::status::text(&status, io::language(), colour_mode(io::stdout_is_terminal())),
     };
-    io::write_stdout(&report.replace(documents::is_byte_placeholder, "?"))
+    io::write_stdout(&report)
 }
 
 /// Returns the codes of the checks that `--ignore` names. Fails for a name that is not a check of `rmq status`.

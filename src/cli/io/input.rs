@@ -6,7 +6,6 @@ use std::path::Path;
 
 use super::{buffer, describe_io_error, io_error, io_error_help, no_file_access_for};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
-use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
 
 /// The size limit and the error messages for one kind of input.
@@ -74,7 +73,7 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
 /// Reads a UTF-8 file. `-` is an ordinary file name here.
 pub(crate) fn read_file(path: &Path) -> Result<String, Diagnostics> {
     let (name, bytes) = read_path(path, &TEXT_LIMITS)?;
-    documents::utf8(&name, bytes)
+    super::text::decode(&name, bytes, |_| false)
 }
 
 /// Reads a file up to the size limit for manifests, and ignores the rest. Returns `None` on an I/O error.

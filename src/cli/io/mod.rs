@@ -11,9 +11,9 @@ mod input;
 #[cfg(target_os = "wasi")]
 mod sandbox;
 mod temp_file;
+pub(crate) mod text;
 mod tree;
 
-use std::borrow::Cow;
 use std::ffi::OsString;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 use std::path::Path;
@@ -21,7 +21,6 @@ use std::sync::OnceLock;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::i18n::Language;
-use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
 use crate::sys::live;
 
@@ -137,29 +136,21 @@ pub(crate) fn write_stdout(text: &str) -> Result<(), Diagnostics> {
 
 /// Writes several strings to stdout without concatenating them first.
 pub(crate) fn write_stdout_chunks<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<(), Diagnostics> {
-    write_stdout_encoded(Encoding::default(), texts)
-}
-
-/// Writes several strings to stdout in the encoding of the input, including its byte order mark.
-pub(crate) fn write_stdout_encoded<'a>(
-    encoding: Encoding,
-    texts: impl IntoIterator<Item = &'a str>,
-) -> Result<(), Diagnostics> {
-    write_all([encoding.bom().into()].into_iter().chain(texts.into_iter().map(|text| encoding.encode(text))))
+    write_all(texts.into_iter().map(str::as_bytes))
 }
 
 pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
-    write_all([bytes.into()])
+    write_all([bytes])
 }
 
 /// Writes the chunks to stdout and flushes it. A closed stdout is an error, but a broken pipe is not.
-fn write_all<'a>(chunks: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
+fn write_all<'a>(chunks: impl IntoIterator<Item = &'a [u8]>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
         let help = "remove `>&-`; to discard the output, use `> /dev/null`";
         return Err(io_error("cannot write `<stdout>`: it is closed".to_owned(), help));
     }
     let mut stdout = BufWriter::with_capacity(STDOUT_BUFFER_BYTES, io::stdout().lock());
-    let written = chunks.into_iter().try_for_each(|chunk| stdout.write_all(&chunk));
+    let written = chunks.into_iter().try_for_each(|chunk| stdout.write_all(chunk));
     match written.and_then(|()| stdout.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(file_write_error(Path::new("<stdout>"), &error)),
         _ => Ok(()),

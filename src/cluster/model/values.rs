@@ -91,7 +91,7 @@ fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxie
     let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None };
     let pod_group = apply_node_selector(pod_group, &proxies.process);
     let entry_node = only_node.map(|node| node.name.value.clone());
-    Proxies { pod_group: pod_group, entrance: entry_node }
+    Proxies { pod_group, entrance: entry_node }
 }
 
 /// Returns true if `broker.antiAffinity` is `required`. The setting also applies to the controllers.
@@ -160,11 +160,7 @@ fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controller
     // Embedded controllers have no process of their own: they run in the name server Pods.
     let process = controllers.process.as_ref().unwrap_or(&cluster.name_servers.process);
     let pod_group = apply_node_selector(pod_group, process);
-    Controllers {
-        replicas: controllers.replicas.clone(),
-        store: Ok(persistence.with(persistence.r#type)),
-        pod_group: pod_group,
-    }
+    Controllers { replicas: controllers.replicas.clone(), store: Ok(persistence.with(persistence.r#type)), pod_group }
 }
 
 /// Builds the lint model of a broker group. Broker IDs are the ordinals, with the prefix `n` in DLedger mode.

@@ -3,7 +3,7 @@
 use super::ResolveInput;
 use crate::cluster::{Advertised, Cluster, Console, Login, Metrics, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
-use crate::values::{AntiAffinity, Autoscaling, Exposure, Mode, PersistenceType, ServiceType, Values};
+use crate::values::{AntiAffinity, Autoscaling, Exposure, Gateway, Mode, PersistenceType, ServiceType, Values};
 
 /// Reports each key that has no effect, and names the setting that makes it ineffective.
 pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
@@ -124,7 +124,7 @@ impl UnusedKeyChecker<'_> {
             self.report_section("proxy.ingress", &["host"], "no Ingress is rendered without `proxy.ingress.host`");
         }
         if proxy.enabled {
-            self.check_gateway(Role::Proxy);
+            self.check_gateway(Role::Proxy, &self.values.proxy.gateway);
             let Autoscaling { min_replicas, max_replicas, .. } = self.cluster.values.proxy.autoscaling;
             if min_replicas.is_some() {
                 self.report(&["proxy.replicas"], "the autoscaler sets the number of proxies");
@@ -176,9 +176,9 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
-    fn check_gateway(&mut self, role: Role) {
+    fn check_gateway(&mut self, role: Role, gateway: &Gateway) {
         let section = format!("{}.gateway", role.section());
-        match super::platform::gateway(self.input, role) {
+        match super::platform::gateway(self.input, role, gateway) {
             None => self.report_section(&section, &["host", "name", "createRoute"], "the Gateway has no `host`"),
             Some(gateway) if !gateway.create_route => {
                 let fields = ["sectionName", "annotations"].map(|key| format!("{section}.{key}"));
@@ -194,7 +194,7 @@ impl UnusedKeyChecker<'_> {
         if !console.enabled {
             return self.report_section("console", &[], "`console.enabled` is false");
         }
-        self.check_gateway(Role::Console);
+        self.check_gateway(Role::Console, &self.values.console.gateway);
         if console.service != ServiceType::NodePort {
             self.report(&["console.nodePort"], "this node port is only used with `console.service: NodePort`");
         }

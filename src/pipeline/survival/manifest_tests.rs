@@ -1,6 +1,7 @@
 //! Failure outcomes for brokers in third-party manifests.
 
 use super::*;
+use crate::diagnostic::Message;
 use crate::survival::{Messages, Sending};
 
 /// The effect on producers, the effect on messages, and a `(remaining, total)` broker count per group outcome.
@@ -14,7 +15,11 @@ fn outcome_of(manifests: &str, failure: &Failure) -> Result<OutcomeSummary, Stri
         assessments(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
     let Some(outcome) = report.value.map(|all| all[0].outcome().clone()) else {
         let error = report.diagnostics.iter().next().unwrap();
-        return Err(format!("{}: {}", error.message, error.notes.join(", ")));
+        return Err(format!(
+            "{}: {}",
+            error.message,
+            error.notes.iter().map(Message::as_str).collect::<Vec<_>>().join(", ")
+        ));
     };
     let remaining_and_total = outcome.groups.iter().map(|group| (group.left, group.brokers)).collect();
     Ok((outcome.sending, outcome.messages, remaining_and_total))

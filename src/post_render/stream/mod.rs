@@ -31,14 +31,13 @@ use crate::values::{Input, resource};
 ///
 /// Reports `EMPTY_STREAM` for empty input, unless the configuration allows it.
 pub(crate) fn try_pass_through(input: &[u8], config: &Config) -> Option<Report<PostRendered>> {
-    let text = documents::searchable(input);
-    if !config.allow_empty && documents::is_without_objects(&text) {
+    if !config.allow_empty && documents::is_without_objects(input) {
         // Input with other text takes the slow path, whose error points at that text.
-        return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
+        return documents::is_empty(input).then(|| Report::failed(empty_input_error()));
     }
     let passes = post_render::enabled(config);
     let is_hardening_only = passes.iter().all(|pass| pass.trigger.is_hardening());
-    (is_hardening_only && is_unrelated(&text, &passes)).then(|| {
+    (is_hardening_only && is_unrelated(input, &passes)).then(|| {
         let segments = vec![OutputSegment::Unchanged(Span::new(0, input.len()))];
         Report { value: Some(PostRendered { segments, ..PostRendered::default() }), diagnostics: Diagnostics::new() }
     })

@@ -27,7 +27,7 @@ fn null_removes_default_quantities() {
         "--set broker.resources.limits=null",
         "--set broker.resources.limits.memory=null",
     ] {
-        let resources = load_valid_values(text).values.broker.workload.resources;
+        let resources = load_valid_values(text).values.broker.workload.resources.clone();
         // The two default requests, `cpu` and `memory`, are kept.
         assert!(resources.limits.is_empty() && resources.requests.len() == 2, "{text}: {resources:?}");
     }

@@ -69,14 +69,13 @@ fn name_and_file_args(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)>
     }
 }
 
-/// Prints the Corefile with the broker names added or removed, in its original encoding. With `--diff`, prints only the
-/// changes.
+/// Prints the Corefile with the broker names added or removed. With `--diff`, prints only the changes.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
     let Some((name, path)) = name_and_file_args(matches) else { return Ok(()) };
     inputs::load_values_or_manifests(matches, session)?;
     let release = RequestedRelease { name, ..inputs::requested_release(matches, session) };
-    let (file, corefile, encoding) = inputs::read_with_encoding(&path)?;
+    let (file, corefile) = inputs::read_edited_file(&path)?;
     let source = session.sources.add(file.clone(), corefile);
     session.expect(source, &[InputKind::Corefile, InputKind::Manifests]);
     let action = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
@@ -91,9 +90,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let merged = session.report_to_result(inputs::with_pasted_text_hint(session, source, merged))?;
     if matches.get_flag("diff") {
         let (before, after) = &merged.compared;
-        return io::write_stdout_encoded(encoding.for_embedded_lines(), [diff::unified(&file, before, after).as_str()]);
+        return io::write_stdout(&diff::unified(&file, before, after));
     }
-    io::write_stdout_encoded(encoding, [merged.text.as_str()])?;
+    io::write_stdout(&merged.text)?;
     if action != Some(MergeAction::Remove) {
         session.print_hint_if_terminal(&language::translate_lines(POST_CHANGE_NOTES));
     }

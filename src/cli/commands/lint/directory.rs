@@ -7,6 +7,7 @@ use super::lint_together;
 use super::summary::{SkipReason, SkippedPaths};
 use crate::cli::emit::Session;
 use crate::cli::io;
+use crate::cli::io::text::{Decoded, decode_input};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
@@ -109,9 +110,8 @@ impl DirectoryReader<'_> {
         };
         // For a file that is not UTF-8, use its ASCII characters to decide whether it concerns RocketMQ.
         let is_other_encoding = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
-        let ascii =
-            is_other_encoding.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
-        let cleaned = match lint::decode_file(&name, bytes) {
+        let ascii = is_other_encoding.then(|| Decoded::new(&bytes).text.replace('\0', "").replace('\u{fffd}', "?"));
+        let cleaned = match decode_input(&name, bytes) {
             Ok(text) => CleanedText::new(text),
             Err(error) if lint::classify_relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
                 self.findings.extend(error);

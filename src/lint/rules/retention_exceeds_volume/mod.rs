@@ -85,7 +85,7 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
     } else {
         msg!(
             "set `{}`, add broker groups, or lower `fileReservedTime`",
-            Edit::set("broker.persistence.size", format!("{}Gi", needed_gib))
+            Edit::set("broker.persistence.size", format!("{needed_gib}Gi"))
         )
     };
     Some(traffic.warning(CODE, message).help(help))

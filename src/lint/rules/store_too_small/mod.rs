@@ -55,7 +55,7 @@ fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> 
             format_size(commit_log_file_size(config))
         ))
         .help(source.select_message(
-            msg!("set `{}` or more", Edit::set("broker.persistence.size", minimum)),
+            msg!("set `{}` or more", Edit::set("broker.persistence.size", &minimum)),
             msg!("request {} or more; expand existing PVCs first", minimum),
         )),
     )

@@ -44,7 +44,7 @@ fn check_setting(cluster: &Cluster, entry: &ConfigEntry, choices: &[Setting]) ->
     }
     let (key, value) = choices.iter().find(|(key, _)| cluster.keys.table.broker_key(key).is_some())?;
     let warning = entry.key.warning(CODE, msg!("`{}` does not work without `{}={}`", entry.key.value, key, value));
-    Some(warning.help(msg!("set `{}`", Edit::set(&format!("broker.config.{}", key), value))))
+    Some(warning.help(msg!("set `{}`", Edit::set(&format!("broker.config.{key}"), value))))
 }
 
 fn check_memory(cluster: &Cluster, entry: &ConfigEntry, native_bytes: u64) -> Option<Diagnostic> {
