@@ -161,7 +161,8 @@ impl PodWorker {
     /// Checks each running container. Stops it if its startup or liveness probe has failed, and checks its memory use.
     /// If the container has exited, records its termination and delays the next start by the back-off.
     fn reap_containers(&mut self) -> Result<()> {
-        for state in self.init.iter_mut().chain(&mut self.containers) {
+        let init_count = self.init.len();
+        for (index, state) in self.init.iter_mut().chain(&mut self.containers).enumerate() {
             let Some((container, prober)) = &mut state.running else { continue };
             if prober.results().failed.swap(false, Ordering::Relaxed) {
                 self.shared.record_event(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
@@ -179,7 +180,10 @@ impl PodWorker {
                 check_memory_limit(&state.spec, peak)?;
             }
             let Some(code) = container.exit_code_if_exited()? else { continue };
-            self.shared.record_termination(Termination::new(&self.handle, &state.spec.name, code));
+            // An init container that succeeds does not end the Pod.
+            if index >= init_count || code != 0 {
+                self.shared.record_termination(Termination::new(&self.handle, &state.spec.name, code));
+            }
             if container.age() > BACK_OFF_RESET {
                 self.back_off = INITIAL_BACK_OFF;
             }

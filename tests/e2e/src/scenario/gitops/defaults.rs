@@ -21,7 +21,7 @@ pub const ARGO_CD: Scenario = Scenario {
     description: "Argo CD installs the default values, passes the smoke test, and never prunes the generated Secrets",
     tier: RunTier::Named,
     tools: &[ROCKETMQ_5, Tool::ArgoCd],
-    run: |harness, _| run(harness, Format::Manifests, |repository| Ok(Box::new(ArgoCd::start(repository)?))),
+    run: |harness, _| run(harness, Format::Manifests, start_argo_cd),
 };
 
 pub const FLUX: Scenario = Scenario {
@@ -33,6 +33,12 @@ pub const FLUX: Scenario = Scenario {
 };
 
 type StartDeployer = for<'a> fn(&'a Repository<'a>) -> Result<Box<dyn Deployer + 'a>>;
+
+fn start_argo_cd<'a>(repository: &'a Repository<'a>) -> Result<Box<dyn Deployer + 'a>> {
+    let argo_cd = ArgoCd::start(repository)?;
+    repository.guide.run_steps(&["annotation-tracking"])?;
+    Ok(Box::new(argo_cd))
+}
 
 fn run(harness: &mut Harness, format: Format, start: StartDeployer) -> Result<()> {
     harness.delete_shared_cluster()?;
