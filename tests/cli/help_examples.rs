@@ -66,7 +66,11 @@ fn every_example_in_the_help_runs() {
             "render" | "plan" => VALUES.to_owned(),
             "coredns" => COREFILE.to_owned(),
             "status" => dir.read("snapshot.json"),
-            _ => manifests.clone(),
+            "post-render" if arguments.len() > 1 => String::new(),
+            "lint" | "post-render" | "survives" if arguments.len() == 1 || arguments.contains(&"-") => {
+                manifests.clone()
+            }
+            _ => String::new(),
         };
         match arguments[..] {
             ["init", ..] => std::fs::remove_file(dir.path().join("values.yaml")).unwrap(),

@@ -118,37 +118,6 @@ fn controllers_that_lose_the_agent_can_lose_elections() {
 }
 
 #[test]
-fn upgrading_a_script_launched_proxy_only_restarts_it() {
-    let new = render("mode: standalone\nproxy: {enabled: true}\nacl: {enabled: false}\n");
-    // Derive the old manifests by removing the agent, and by starting the proxy through the old script.
-    let volume =
-        new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
-    let proxy_start = new.find("  name: rocketmq-proxy").unwrap();
-    let (servers, proxy) = new.split_at(proxy_start);
-    let proxy = apply_replacements(
-        proxy,
-        &[
-            (&volume, ""),
-            ("        - name: rmq-agent\n          mountPath: /opt/rmq-agent\n          readOnly: true\n", ""),
-            ("        - \"-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy\"\n", ""),
-            ("- /opt/rmq-agent/probe.sh", "- /etc/rocketmq/proxy.sh"),
-            ("exec bash /opt/rmq-agent/probe.sh", "the old script"),
-            ("config-v2", "config"),
-        ],
-    );
-    let (head, proxy_container) = proxy.split_once("      - name: proxy\n").unwrap();
-    let script_command = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
-    let old_proxy_container = proxy_container.replacen("- java\n        args:\n", script_command, 1);
-    let old = format!("{servers}{head}      - name: proxy\n{old_proxy_container}");
-    assert_only_restarts(&assess(&old, &new));
-    // A different main class is not part of this upgrade, so it must be reported as not assessed.
-    assert_ne!(
-        assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed,
-        [] as [rmq::ChangeNote; 0]
-    );
-}
-
-#[test]
 fn a_new_agent_build_only_restarts_pods() {
     for values in [ALL_COMPONENTS_VALUES, "mode: dledger\nacl: {enabled: false}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));

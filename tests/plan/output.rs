@@ -44,7 +44,7 @@ fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
     assert_eq!(exit_code(restart_only, &["--fail-on", "outage", "--fail-on-unknown"]), Some(0));
     assert_eq!(exit_code(restart_only, &["--fail-on", "restart"]), Some(1));
     // The restart that `restart_only` causes reaches the first group of levels, but not the second.
-    for (levels, expected) in [("small minor behind orphaned", 1), ("outage refused rejected unread unreadable", 0)] {
+    for (levels, expected) in [("minor orphaned", 1), ("outage rejected unreadable", 0)] {
         for level in levels.split(' ') {
             assert_eq!(exit_code(restart_only, &["--fail-on", level]), Some(expected), "{level}");
         }

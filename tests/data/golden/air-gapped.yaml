@@ -758,7 +758,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-402c66
+  name: rocketmq-secrets-000000
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

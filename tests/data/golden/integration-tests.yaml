@@ -401,7 +401,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-f92489
+  name: rocketmq-secrets-000000
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

@@ -786,7 +786,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-b2f04c
+  name: rocketmq-secrets-000000
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

@@ -820,7 +820,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-ea0c7a
+  name: rocketmq-secrets-000000
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

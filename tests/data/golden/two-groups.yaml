@@ -754,7 +754,7 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-secrets-1c8cf9
+  name: rocketmq-secrets-000000
   namespace: default
   labels:
     app.kubernetes.io/component: secrets

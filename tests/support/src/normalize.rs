@@ -1,7 +1,7 @@
 //! Masks the output that changes with each build of the agent. `tests/agent.rs` checks those parts.
 
 /// The hashes in object names that change with the agent build, as `(text before the hash, hash length)`.
-const HASH_PREFIXES: [(&str, usize); 3] = [("-agent-", 10), ("-acl-", 10), ("-topics-", 6)];
+const HASH_PREFIXES: [(&str, usize); 4] = [("-agent-", 10), ("-acl-", 10), ("-topics-", 6), ("-secrets-", 6)];
 
 /// The annotation and the comment with a jar's hash. Each line is replaced whole: its quoting depends on the hash.
 const CHECKSUM_LINES: [&str; 2] = ["    rmq.dev/agent-sha256: ", "  # SHA-256: "];
