@@ -170,27 +170,26 @@ fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
 
 /// These ConfigMaps now have the suffix `-v2-acl`. Values that still use the old names must keep working.
 #[test]
-fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
-    for legacy_name in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
-        let patch =
-            format!("patches: [{{target: {{name: {legacy_name}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
-        let objects = expect_manifests(render_only(
-            &format!("{ALL_COMPONENTS_VALUES}{patch}"),
-            &[format!("ConfigMap/{legacy_name}")],
-        ))
-        .objects;
-        let [object] = objects.as_slice() else { panic!("{objects:?}") };
-        assert_eq!(object.name, format!("{legacy_name}-v2-acl"));
-        assert_eq!(to_json(object)["metadata"]["labels"]["a"], "b");
-
-        let volumes = json!([
-            {"name": "a", "configMap": {"name": legacy_name}},
-            {"name": "b", "projected": {"sources": [{"configMap": {"name": legacy_name}}]}},
-        ]);
-        let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
-        let toolbox = pod_spec(&objects, "rocketmq-toolbox").to_string();
-        // Both volumes refer to the new name.
-        assert_eq!(toolbox.matches(&format!("\"{legacy_name}-v2-acl\"")).count(), 2);
+fn former_config_map_names_give_the_same_manifests_and_a_warning() {
+    for former in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config", "rocketmq-proxy-config-v2"] {
+        let current = format!("{}-v2-acl", former.trim_end_matches("-v2"));
+        for values in [
+            "patches: [{target: {name: NAME}, merge: {metadata: {labels: {a: b}}}}]",
+            "toolbox: {extraVolumes: [{name: a, configMap: {name: NAME}}]}",
+            "toolbox: {extraVolumes: [{name: a, projected: {sources: [{configMap: {name: NAME}}]}}]}",
+            "patches: [{target: {name: rocketmq-toolbox, kind: Deployment}, \
+             strategic: {spec: {template: {spec: {volumes: [{name: a, configMap: {name: NAME}}]}}}}}]",
+        ] {
+            let [(old, warnings), (new, no_warnings)] = [former, &current].map(|name| {
+                let report = render(&format!("{ALL_COMPONENTS_VALUES}{}", values.replace("NAME", name)));
+                let outdated = report.diagnostics.iter().filter(|finding| finding.code.name == "outdated-value");
+                let helps: Vec<String> = outdated.flat_map(|finding| &finding.help).map(ToString::to_string).collect();
+                (expect_manifests(report).objects.iter().map(to_json).collect::<Vec<_>>(), helps)
+            });
+            assert!(old == new, "{former} in {values}");
+            assert_eq!(warnings, [format!("write `{current}`, which `rmq` uses instead")], "{values}");
+            assert_eq!(no_warnings, [""; 0], "{values}");
+        }
     }
 }
 

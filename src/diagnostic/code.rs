@@ -264,6 +264,9 @@ codes! {
     /// `rmq lint --production`: an override can disable a protection, and `rmq` cannot tell whether it does.
     /// Fix: remove the override, or check it yourself and add an `rmq:ignore` comment.
     PRODUCTION_UNKNOWN_OVERRIDE = 80 "production-unknown-override";
+    /// A patch or a volume refers to the manifests of an earlier `rmq` version, so `rmq` rewrites it.
+    /// Fix: write the text that the finding gives.
+    OUTDATED_VALUE = 81 "outdated-value";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

@@ -9,6 +9,7 @@ mod environment;
 mod filters;
 pub(crate) mod helm;
 pub mod install_notes;
+mod migrate;
 mod monitoring;
 mod object_size;
 mod objects;
@@ -119,7 +120,7 @@ impl Rendered {
     /// case-insensitive kind.
     pub(crate) fn matches(&self, selector: &str) -> bool {
         match selector.split_once('/') {
-            Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
+            Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && name == self.name,
             None if selector == JARS_SELECTOR => self.is_jar_config_map(),
             None => self.component.matches(selector),
         }
@@ -134,18 +135,6 @@ impl Rendered {
             return Ok(None);
         }
         serde_json::from_value(serde_json::to_value(patch::parse_without_locations(&self.text))?).map(Some)
-    }
-
-    /// Returns true if `name` is the object's current name, or the name that earlier `rmq` versions gave the object.
-    pub(crate) fn is_named(&self, name: &str) -> bool {
-        name == self.name || self.former_names().any(|former| former == name)
-    }
-
-    /// Returns the other names that earlier `rmq` versions gave this ConfigMap. Stored values may use them.
-    pub(crate) fn former_names(&self) -> impl Iterator<Item = &str> {
-        let without_acl = self.name.strip_suffix(naming::CONFIG_MAP_ACL_SUFFIX);
-        let without_v2 = without_acl.unwrap_or(&self.name).strip_suffix(naming::CONFIG_MAP_V2_SUFFIX);
-        without_acl.into_iter().chain(without_v2).filter(|_| self.kind == "ConfigMap")
     }
 
     /// Returns true for the ConfigMaps that hold the Java agent and the ACL provider.

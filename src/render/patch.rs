@@ -1,7 +1,6 @@
 //! Applies the user's patches to the rendered objects.
 
-use std::collections::BTreeMap;
-
+use super::migrate::{self, Renames};
 use super::patch_repair;
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::source::{Sources, Span};
@@ -37,7 +36,9 @@ pub(crate) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     let mut diagnostics = Diagnostics::new();
     // One entry per object. It stays `None` until a patch targets the object.
     let mut trees: Vec<Option<PatchedTree<'_>>> = objects.iter().map(|_| None).collect();
+    let renames = Renames::new(objects);
     for patch in &cluster.patches {
+        diagnostics.extend(renames.check_target(patch));
         let mut has_target = false;
         for (object, tree) in objects.iter().zip(&mut trees) {
             if matches_target(object, &patch.target) {
@@ -50,16 +51,13 @@ pub(crate) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
             diagnostics.extend(check_target_exists(cluster, patch, objects));
         }
     }
-    // Extra volumes may still refer to ConfigMaps by the names from earlier `rmq` versions. Such workloads are stale,
-    // and are updated even if no patch targets them.
-    let mut former_names = BTreeMap::new();
-    for object in objects.iter() {
-        former_names.extend(object.former_names().map(|former| (former.to_owned(), object.name.clone())));
+    // A workload whose extra volumes have a former name is updated even if no patch targets it.
+    let mut stale_roles = Vec::new();
+    for process in cluster.processes() {
+        let warnings = renames.check_volumes(&process.workload.extra_volumes);
+        stale_roles.extend((!warnings.is_empty()).then_some(Some(process.role)));
+        diagnostics.extend(warnings);
     }
-    let stale = cluster
-        .processes()
-        .filter(|process| patch_repair::uses_former_name(&process.workload.extra_volumes, &former_names));
-    let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();
     for (object, mut tree) in objects.iter_mut().zip(trees) {
         let has_pod_volumes = || object.text.contains("\n      volumes:\n");
         let is_stale = stale_roles.contains(&object.component.role()) && has_pod_volumes();
@@ -67,10 +65,11 @@ pub(crate) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
             tree = PatchedTree::parse(object);
         }
         let Some(PatchedTree { before, mut after, remover }) = tree else { continue };
+        diagnostics.extend(migrate::remove_proxy_script(&mut after));
         if let Some(patch) = remover {
             diagnostics.extend(restore_removed_parts(patch, object, &before, &mut after));
         }
-        patch_repair::update_config_map_names(&mut after, &former_names);
+        diagnostics.extend(renames.update_volumes(&mut after));
         diagnostics.extend(check_schema(&after));
         object.text = patched_text(&object.text, &before, &after);
         object.rename_job();
@@ -141,7 +140,10 @@ fn is_incidental_match(object: &Rendered, target: &Target) -> bool {
 
 pub(crate) fn matches_target(object: &Rendered, target: &Target) -> bool {
     let matches_kind = target.kind.as_deref().is_none_or(|kind| kind == object.kind);
-    let matches_name = target.name.as_ref().is_none_or(|name| object.is_named(name));
+    let matches_name = target
+        .name
+        .as_ref()
+        .is_none_or(|name| *name == object.name || migrate::former_names(object).any(|former| former == name));
     let matches_component = target.component.as_ref().is_none_or(|component| object.component.matches(component));
     matches_kind && matches_name && matches_component
 }

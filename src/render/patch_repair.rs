@@ -1,8 +1,4 @@
-//! Keeps older user patches and extra volumes working.
-//!
-//! They were written before `rmq` replaced its shell scripts with a Java agent.
-
-use std::collections::BTreeMap;
+//! Restores the parts of the agent and the ACL provider that a patch removes.
 
 use crate::cluster::agent_command;
 use crate::cluster::naming::{
@@ -10,9 +6,6 @@ use crate::cluster::naming::{
 };
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
-
-/// The leading `args` of the proxy container in earlier `rmq` releases, which started the proxy through `bash`.
-const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
 
 /// Returns `object` with only its metadata replaced by that of `patched`.
 ///
@@ -125,7 +118,6 @@ fn find_by_name<'a>(items: &'a [Node], namesake: &Node) -> Option<&'a Node> {
 }
 
 /// Copies the agent's JVM option from the container `original` to `patched`, if `patched` runs `java` and lacks it.
-/// Also removes `LEGACY_PROXY_ARGS` from the start of the arguments.
 fn restore_jvm_option(original: &Node, patched: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent_command::jvm_option).is_some();
     let Some(option) = original.items("args").iter().find(is_option) else { return };
@@ -134,42 +126,7 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
         return;
     }
     let Some(arguments) = items_mut(patched, "args") else { return };
-    let starts_with_legacy_args =
-        arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some));
-    if starts_with_legacy_args {
-        arguments.drain(..LEGACY_PROXY_ARGS.len());
-    }
     arguments.insert(0, option.clone());
-}
-
-/// Returns true if a volume refers to a ConfigMap by one of `former_names`, the names from earlier `rmq` releases.
-pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeMap<String, String>) -> bool {
-    let projected =
-        volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
-    let config_maps = volumes.iter().chain(projected).filter_map(|source| source.get("configMap"));
-    config_maps.filter_map(name).any(|config_map_name| former_names.contains_key(config_map_name))
-}
-
-/// Replaces each of `former_names` in the volumes of a workload with the ConfigMap's current name.
-pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeMap<String, String>) {
-    let Some(pod_spec) = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)) else { return };
-    let Some(volumes) = items_mut(pod_spec, "volumes") else { return };
-    for volume in volumes {
-        update_config_map_name(volume, former_names);
-        let Some(projected) = volume.at_mut(&FieldPath::from(["projected"])) else { continue };
-        for source in items_mut(projected, "sources").into_iter().flatten() {
-            update_config_map_name(source, former_names);
-        }
-    }
-}
-
-/// Updates `configMap.name` of a volume or of a projected volume source, if it is one of `former_names`.
-fn update_config_map_name(source: &mut Node, former_names: &BTreeMap<String, String>) {
-    if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
-        && let Some(current) = former_names.get(name)
-    {
-        name.clone_from(current);
-    }
 }
 
 /// Appends `item` to the existing list `parent[key]`, unless the list has an item with the same `name`.
@@ -186,7 +143,7 @@ fn name(node: &Node) -> Option<&str> {
 }
 
 /// Returns the list `parent[key]`, or `None` if that field is missing or is not a list.
-fn items_mut<'a>(parent: &'a mut Node, key: &str) -> Option<&'a mut Vec<Node>> {
+pub(super) fn items_mut<'a>(parent: &'a mut Node, key: &str) -> Option<&'a mut Vec<Node>> {
     match &mut parent.at_mut(&FieldPath::root().key(key))?.value {
         Value::Sequence(items) => Some(items),
         _ => None,
