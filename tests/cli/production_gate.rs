@@ -111,7 +111,7 @@ fn broker_key_routes(key: &str, value: &str) -> [Value; 3] {
     [
         json!({"broker": {"config": {key: value}}}),
         json!({"broker": {"configUnchecked": {key: value}}}),
-        edit_file("broker-config-controller-v2", "rocketmq-broker-2.conf", "waitTimeMillsInSendQueue=1000", &lines),
+        edit_file("broker-config-controller-v2-acl", "rocketmq-broker-2.conf", "waitTimeMillsInSendQueue=1000", &lines),
     ]
 }
 
@@ -193,8 +193,13 @@ fn weaker_access_control_fails() {
     changes.extend([
         json!({"namesrv": {"config": {"configBlackList": "a"}}}),
         json!({"broker": {"jvm": {"options": ["-Drocketmq.acl.plain.file=/conf/plain_acl.yml"]}}}),
-        edit_file("proxy-config-v2", "rmq-proxy.json", switch, "\"authorizationEnabled\": false"),
-        edit_file("proxy-config-v2", "rmq-proxy.json", switch, &format!("{switch}, \"Authorization_Enabled\": false")),
+        edit_file("proxy-config-v2-acl", "rmq-proxy.json", switch, "\"authorizationEnabled\": false"),
+        edit_file(
+            "proxy-config-v2-acl",
+            "rmq-proxy.json",
+            switch,
+            &format!("{switch}, \"Authorization_Enabled\": false"),
+        ),
     ]);
     assert_all_fail("RMQ070", changes);
 

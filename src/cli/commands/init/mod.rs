@@ -28,10 +28,10 @@ In a terminal, `init` prompts for any setting that you did not specify. Otherwis
 
 Examples:
   {program} init values.yaml
-  {program} init values.yaml --profile production
+  {program} init values.yaml --profile production --registry registry.example:5000
   {program} init values.yaml --mode standalone
   {program} init values.yaml --node node1=192.168.1.176 --node node2=192.168.1.177 --node node3=192.168.1.178
-  {program} init --registry registry.example:5000 --storage local --path /data/rocketmq > values.yaml",
+  {program} init --mode standalone --node node1=192.168.1.176 --storage local --path /data/rocketmq > values.yaml",
     define,
     validate,
     run,
