@@ -18,7 +18,7 @@ const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 /// Adds the missing `brokerIP1` and `brokerIP2` to each broker config file in a ConfigMap. Ignores other objects.
 fn add_broker_addresses(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
-    let inventory = context.found;
+    let inventory = context.inventory;
     let Some((map_index, config_map)) = inventory.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     let effect = if is_immutable { Effect::Immutable } else { Effect::RollingRestart };
@@ -64,7 +64,7 @@ fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
 ///
 /// The name ends in `.svc`, so the DNS search path completes it, whatever the cluster domain is.
 fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredComponent) -> Result<String, Message> {
-    let inventory = context.found;
+    let inventory = context.inventory;
     let workload = inventory.workload(component).ok_or("no workload creates its Pods")?;
     if inventory.readers(file).count() > 1 {
         return Err("several workloads read the file".into());

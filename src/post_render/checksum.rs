@@ -30,7 +30,7 @@ fn add_checksum_annotation(context: &Context<'_>, object: &Object<'_>, steps: &m
     let mounts = mounts(&target);
     let (mut config_maps, mut missing) = (Vec::new(), Vec::new());
     for (name, keys) in mounted_config_maps(workload, &mounts) {
-        match context.found.config_map(workload, name) {
+        match context.inventory.config_map(workload, name) {
             Some(map) => config_maps.push((map, keys)),
             None => missing.push(name),
         }

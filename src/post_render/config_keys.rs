@@ -49,7 +49,7 @@ const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileR
 /// Corrects each config file in a ConfigMap that a known RocketMQ server reads. Ignores other objects.
 fn correct_config_map(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
-    let inventory = context.found;
+    let inventory = context.inventory;
     let Some((map_index, config_map)) = inventory.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     for entry in 0..config_map.entries.len() {

@@ -25,7 +25,7 @@ fn add_pdb(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         return;
     }
     let workload = target.workload;
-    let inventory = context.found;
+    let inventory = context.inventory;
     if inventory.has_budget(workload) {
         return;
     }

@@ -61,7 +61,7 @@ pub struct Context<'a> {
     /// The user's configuration.
     pub config: &'a Config,
     /// The inventory of RocketMQ components discovered in the whole input. Empty if no hardening pass runs.
-    pub found: &'a Inventory,
+    pub inventory: &'a Inventory,
     /// The cache of the `checksum` pass.
     pub checksums: &'a Checksums,
     /// The index of the current document, as used in `found`.
@@ -73,7 +73,7 @@ pub struct Context<'a> {
 impl<'a> Context<'a> {
     /// Returns the RocketMQ components of a workload object.
     fn components(&self, object: &Object<'_>) -> impl Iterator<Item = &'a DiscoveredComponent> {
-        self.found.components_at(&ObjectPath { document: self.document, path: object.path.clone() })
+        self.inventory.components_at(&ObjectPath { document: self.document, path: object.path.clone() })
     }
 
     /// Returns true if `object` is a `ConfigMap` that Reloader watches. Reloader restarts the Pods whenever it changes.
@@ -85,7 +85,7 @@ impl<'a> Context<'a> {
     /// `object` is the workload itself, or a `ConfigMap` that workloads mount.
     fn restart_risk(&self, object: &Object<'_>) -> Option<Message> {
         if let Some(component) = self.components(object).next() {
-            let data_loss_risk = &self.found.workload(component)?.loss;
+            let data_loss_risk = &self.inventory.workload(component)?.loss;
             return data_loss_risk.clone();
         }
         self.mounting_workloads(object).find_map(|workload| {
@@ -97,7 +97,7 @@ impl<'a> Context<'a> {
     /// Returns the workloads whose Pods mount an object.
     fn mounting_workloads(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Workload> {
         let map = object.identity.is_kind("", "ConfigMap").then_some(&object.identity);
-        let inventory = self.found;
+        let inventory = self.inventory;
         map.into_iter().flat_map(move |map| inventory.mounting(map))
     }
 }

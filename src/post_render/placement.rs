@@ -37,7 +37,7 @@ fn add_anti_affinity(context: &Context<'_>, object: &Object<'_>, steps: &mut Ste
     if keeps_chart_placement(context, target.workload) {
         return steps.skip(HAS_PDB_SKIP_REASON);
     }
-    if let Some(reason) = pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context)) {
+    if let Some(reason) = pinning::find_anti_affinity_conflict(context.inventory, &target, is_pass_requested(context)) {
         return steps.skip(reason);
     }
     if let Err(reason) = avoid_surge(object, target.workload, steps) {
@@ -58,7 +58,7 @@ const HAS_PDB_SKIP_REASON: &str = "the chart has its own PodDisruptionBudget, so
 /// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
 /// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
 fn keeps_chart_placement(context: &Context<'_>, workload: &Workload) -> bool {
-    let inventory = context.found;
+    let inventory = context.inventory;
     !is_pass_requested(context) && inventory.has_budget(workload)
 }
 
@@ -70,7 +70,7 @@ fn is_pass_requested(context: &Context<'_>) -> bool {
 /// Returns the Pod selectors for which the target still needs an anti-affinity term. An error is the skip reason.
 /// Together with the existing terms, they cover all workloads in the target's replica group.
 fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
-    let inventory = context.found;
+    let inventory = context.inventory;
     // A broker group with very many workloads gets one shared selector, instead of one for each workload.
     if let Some(large_group) = inventory.large_group(target.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {

@@ -22,7 +22,7 @@ const PORT_OPENING_OPTIONS: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];
 /// Corrects the ports of a Service, or removes the unused container ports of a workload. Ignores other objects.
 fn correct_ports(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
-    let inventory = context.found;
+    let inventory = context.inventory;
     if let Some(service) = inventory.service_at(&object_path) {
         correct_service(inventory, service, object, steps);
     } else if let Some(target) = TargetWorkload::new(context, object) {

@@ -36,7 +36,7 @@ fn harden_containers(context: &Context<'_>, object: &Object<'_>, steps: &mut Ste
                 target_container.drop_privileges(steps);
                 if matches!(user, ContainerUser::ImageDefault | ContainerUser::ExplicitImageUid) {
                     runs_as_image_user = true;
-                    target_container.set_read_only_root(context.found, component, steps);
+                    target_container.set_read_only_root(context.inventory, component, steps);
                 }
             }
             Err(why) => {

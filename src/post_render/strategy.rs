@@ -64,7 +64,7 @@ pub(super) fn disable_surge(steps: &mut Steps, reason: &str) {
 /// If the pass restarts the Pod, the Deployment is changed to stop the old Pod first.
 /// If the manifest explicitly starts the new Pod first, the pass's changes are skipped instead.
 pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let inventory = context.found;
+    let inventory = context.inventory;
     let mut components = context.components(object);
     let Some(store_owner) = components.find(|component| inventory.needs_persistent_store(component)) else { return };
     let Some(workload) = inventory.workload(store_owner) else { return };

@@ -26,7 +26,7 @@ impl<'a> TargetWorkload<'a> {
     pub(super) fn new(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
         let components: Vec<&DiscoveredComponent> =
             context.components(object).filter(|component| component.container.is_some()).collect();
-        let workload = context.found.workload(components.first()?)?;
+        let workload = context.inventory.workload(components.first()?)?;
         let (path, spec) = PodSpec::find(object.node)?;
         Some(Self { workload, components, path, spec, effect: template_change_effect(object) })
     }

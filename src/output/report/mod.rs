@@ -35,7 +35,7 @@ pub fn text(sources: &Sources, output: &Report<PostRendered>, translator: Transl
     match &output.value {
         None => out.push("failed: no manifests were written", &[]),
         Some(rendered) => {
-            components::push_components(&mut out, sources, &rendered.found);
+            components::push_components(&mut out, sources, &rendered.inventory);
             out.push_findings(sources, &rendered.lint(sources));
             if rendered.expanded.is_empty() && rendered.objects.is_empty() {
                 out.push("no changes were made", &[]);
@@ -181,7 +181,7 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
     let lint = rendered.map_or_default(|rendered| rendered.lint(sources));
     let objects = rendered.map_or(&[][..], |rendered| &rendered.objects);
     let (discovered, unclassified) =
-        rendered.map_or_default(|rendered| components::json_entries(sources, &rendered.found));
+        rendered.map_or_default(|rendered| components::json_entries(sources, &rendered.inventory));
     let byte_edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = rendered.iter().flat_map(|rendered| &rendered.expanded);
     let expanded = expansions.map(|expansion| ExpandedEntry {

@@ -70,7 +70,7 @@ struct SkippedPasses {
 /// Returns one section for each object in the report. The sections contain no findings.
 /// Objects come first if they were skipped because a restart would lose messages.
 pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator) -> Vec<Section> {
-    let inventory = &output.found;
+    let inventory = &output.inventory;
     let positions = EvidencePositions::new(sources, inventory);
     let mut sections = Sections::default();
     for (component, workload) in components(inventory) {

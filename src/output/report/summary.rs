@@ -13,8 +13,8 @@ use crate::post_render;
 pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> Message {
     let is_hardening =
         |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.trigger.is_hardening());
-    let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
-    let unclassified = output.found.unsure.iter().map(|container| &container.identity);
+    let recognised = output.inventory.workloads.iter().map(|workload| &workload.identity);
+    let unclassified = output.inventory.unsure.iter().map(|container| &container.identity);
     // Starts with all RocketMQ workloads. The loop removes those that a hardening pass changed.
     let mut unchanged: BTreeSet<&Identity> = recognised.chain(unclassified).collect();
     let (mut changed, mut partly_changed) = (0_usize, 0_usize);

@@ -17,7 +17,7 @@ pub struct PostRendered {
     /// The output, as ranges of the input and new text.
     pub(super) segments: Vec<OutputSegment>,
     /// The RocketMQ components in the input, before any change.
-    pub found: Inventory,
+    pub inventory: Inventory,
     /// The clusters that were expanded.
     pub expanded: Vec<Expansion>,
     /// The objects that a pass changed or explicitly skipped.
@@ -29,7 +29,7 @@ pub struct PostRendered {
 impl PostRendered {
     /// Returns the skip reasons which mean that a restart of the workload can lose data.
     pub(crate) fn loss_reasons(&self) -> BTreeSet<&str> {
-        self.found.workloads.iter().filter_map(|workload| workload.loss.as_deref()).collect()
+        self.inventory.workloads.iter().filter_map(|workload| workload.loss.as_deref()).collect()
     }
 
     /// Returns the segments of the output in order. `input` must be the text that was post-rendered.
@@ -44,7 +44,7 @@ impl PostRendered {
     ///
     /// Only the rules that work on the cluster model run here. [`lint`](crate::pipeline::lint()) has more rules.
     pub(crate) fn lint(&self, sources: &Sources) -> Diagnostics {
-        let mut findings = lint::check_model(&Model::from_manifests(&self.found, sources));
+        let mut findings = lint::check_model(&Model::from_manifests(&self.inventory, sources));
         findings.sort();
         findings
     }

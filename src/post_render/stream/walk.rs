@@ -125,7 +125,7 @@ impl<'a> PostRenderer<'a> {
     /// Runs the checks that need the whole result.
     fn finish(mut self) -> Report<PostRendered> {
         if self.needs_inventory {
-            self.diagnostics.extend(restarts::check_restarts(&self.result.found, &mut self.result.objects));
+            self.diagnostics.extend(restarts::check_restarts(&self.result.inventory, &mut self.result.objects));
         }
         self.diagnostics.sort();
         Report::ok(self.result).prepend(self.diagnostics).fail_on_errors()
@@ -168,7 +168,7 @@ impl PostRenderer<'_> {
     /// Completes discovery and stores the inventory.
     pub(super) fn finish_discovery(&mut self, documents: &[Document<'_>]) {
         let finder = std::mem::take(&mut self.finder);
-        self.result.found = finder.finish(&mut |index| documents.get(index)?.read().ok());
+        self.result.inventory = finder.finish(&mut |index| documents.get(index)?.read().ok());
     }
 
     /// Parses a document: in full if it may change, and otherwise only the parts that discovery needs.
@@ -189,7 +189,7 @@ impl PostRenderer<'_> {
         match self.mode {
             WalkMode::Full => !self.passes.is_empty(),
             WalkMode::Lazy | WalkMode::OutputOnly => {
-                self.result.found.has_document(self.current_document)
+                self.result.inventory.has_document(self.current_document)
                     || post_render::may_change(&self.passes, text)
                     || may_hide_keyword()
             }
@@ -363,7 +363,7 @@ impl PostRenderer<'_> {
     fn context(&self) -> post_render::Context<'_> {
         post_render::Context {
             config: self.config,
-            found: &self.result.found,
+            inventory: &self.result.inventory,
             checksums: &self.checksums,
             document: self.current_document,
             namespace: self.release.known_namespace(),

@@ -86,7 +86,7 @@ fn planned_documents(
 fn planned_objects(document_index: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
     let enabled_passes = post_render::enabled(config);
     let checksums = Checksums::default();
-    let inventory = &result.found;
+    let inventory = &result.inventory;
     let context =
         Context { config, found: inventory, checksums: &checksums, document: document_index, namespace: None };
     let mut after = node.clone();

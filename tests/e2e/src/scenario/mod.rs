@@ -232,7 +232,6 @@ pub const ALL: &[&Scenario] = &[
     &chaos::profiles::TWO_GROUPS,
     &chaos::profiles::PEAK_LOAD,
     &chaos::profiles::UPGRADED,
-    &chaos::profiles::UPGRADED_FROM_OLDER,
     &chaos::profiles::SOAK,
     &chaos::profiles::SOAK_OTHERS,
     &chaos::recovery_cost::SCENARIO,

@@ -17,7 +17,7 @@ const HELM_PLUGIN_YAML: &str = include_str!("../../../../packaging/rmq-post-rend
 pub enum LinkPathState {
     /// The path does not exist, or holds the link from an earlier installation.
     Available,
-    /// A symbolic link to the native `rmq`, which older installation instructions told users to create.
+    /// A symbolic link to the native `rmq`, as docs/install.md describes it.
     LinkToNative,
     OtherProgram,
 }
@@ -25,7 +25,6 @@ pub enum LinkPathState {
 fn inspect_link_path(link: &CommandLink) -> LinkPathState {
     match fs::read_link(&link.path) {
         Ok(target) if target == link.target => LinkPathState::Available,
-        // Older instructions had users link the required plugin commands to the native `rmq`.
         Ok(target) if link.is_required && target.ends_with("rmq") => LinkPathState::LinkToNative,
         Err(_) if !link.path.exists() => LinkPathState::Available,
         _ => LinkPathState::OtherProgram,

@@ -64,17 +64,11 @@ struct Message {
     consumed: u32,
     rejected: u32,
     is_dead_lettered: bool,
-    /// See [`History::excuse_pending_retries`].
-    is_excused: bool,
 }
 
 impl Message {
-    fn is_undelivered(&self) -> bool {
-        self.acknowledged_ms.is_some() && !(self.is_rolled_back || self.consumed > 0 || self.is_dead_lettered)
-    }
-
     fn is_lost(&self) -> bool {
-        self.is_undelivered() && !self.is_excused
+        self.acknowledged_ms.is_some() && !(self.is_rolled_back || self.consumed > 0 || self.is_dead_lettered)
     }
 }
 
@@ -87,8 +81,6 @@ pub struct TopicStats {
     pub lost: Vec<u64>,
     /// The highest number of times that a consumer rejected a lost message.
     pub lost_after_rejections: u32,
-    /// The number of further lost messages, which [`History::excuse_pending_retries`] allows.
-    pub excused: usize,
     /// The number of messages that were consumed more than once.
     pub twice: usize,
     /// The number of messages that a consumer rejected, and later consumed.
@@ -242,15 +234,6 @@ impl History {
         }
     }
 
-    /// Accepts the loss of every message that a consumer has rejected so far. Older brokers can lose such retries.
-    pub fn excuse_pending_retries(&mut self) -> Result<()> {
-        self.update()?;
-        for message in self.topics.values_mut().flat_map(|topic| topic.messages.values_mut()) {
-            message.is_excused = message.rejected > 0;
-        }
-        Ok(())
-    }
-
     /// Waits until the producers have stopped and no message is outstanding, or until the timeout.
     pub fn await_delivery(&mut self, timeout: Duration) -> Result<BTreeMap<String, TopicStats>> {
         let begin = Instant::now();
@@ -293,7 +276,6 @@ impl Topic {
                 stats.lost.push(acknowledged_ms);
                 stats.lost_after_rejections = stats.lost_after_rejections.max(message.rejected);
             }
-            stats.excused += usize::from(message.is_undelivered() && message.is_excused);
             stats.retried += usize::from(message.rejected > 0 && message.consumed > 0);
             stats.dead_lettered += usize::from(message.is_dead_lettered);
             if message.due_ms > 0 {
@@ -353,7 +335,6 @@ impl fmt::Display for TopicStats {
             write!(out, " (acknowledged from {first} to {last}, rejected up to {rejections} times)")?;
         }
         for (count, label) in [
-            (self.excused, "retries lost by old brokers"),
             (self.twice, "twice"),
             (self.retried, "retried"),
             (self.dead_lettered, "dead-lettered"),

@@ -22,22 +22,6 @@ fn an_acknowledged_message_must_be_consumed_or_dead_lettered() {
 }
 
 #[test]
-fn an_upgrade_excuses_and_counts_only_the_retries_that_were_pending() {
-    let mut history = History::default();
-    let record = |history: &mut History, event: &str, number: u64| {
-        history.record(&format!("{number}\t{event}\tretried\t{number}\t0")).unwrap();
-    };
-    for number in 1..=3 {
-        record(&mut history, "acknowledged", number);
-    }
-    record(&mut history, "rejected", 1);
-    history.excuse_pending_retries().unwrap();
-    record(&mut history, "rejected", 2);
-    let stats = &history.stats()["retried"];
-    assert_eq!((stats.excused, stats.lost.as_slice()), (1, [2, 3].as_slice()));
-}
-
-#[test]
 fn only_redeliveries_and_failed_sends_may_break_the_order_of_a_key() {
     let sent = "acknowledged 1, acknowledged 2, acknowledged 5, failed 9, acknowledged 13";
     let consumed = |numbers: [u64; 5]| numbers.map(|number| format!("consumed {number}")).join(", ");

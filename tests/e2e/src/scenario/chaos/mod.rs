@@ -12,7 +12,6 @@ use std::time::{Duration, Instant, SystemTime};
 
 use anyhow::{Context, Result};
 use fastrand::Rng;
-use serde_json::json;
 
 use super::aging::{self, IdleTopics};
 use super::applications::Applications;
@@ -27,11 +26,14 @@ use crate::release::Release;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::STALL_LIMIT;
-use crate::testbed::{BROKERS_PER_GROUP, SPARE_NODE};
+use crate::testbed::BROKERS_PER_GROUP;
 pub use episode::Disks;
 use episode::{Injector, Outcome};
 use plan::{Card, Fault, Target};
-use profiles::{Profile, Released};
+use profiles::Profile;
+
+/// What rmq 15b44d42 rendered for the chaos scenarios. Do not edit the manifests: they represent a live cluster.
+const RELEASED_MANIFESTS: &str = "tests/e2e/released/chaos-15b44d42.yaml";
 
 const UPGRADE_TIMEOUT: Duration = Duration::from_mins(7);
 
@@ -70,20 +72,18 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
         if profile.soak.is_some() { testbed.tools.project.join("target/e2e") } else { testbed.scratch.path("") };
     let disks = Disks::mount(testbed, &image_dir)?;
     let release = prepare(harness, profile)?;
-    let released = profile.released.map(|released| released_cluster(&release, released)).transpose()?;
+    let released = profile.is_upgraded.then(|| released_cluster(&release)).transpose()?;
     let initial = released.as_ref().unwrap_or(&release);
     install(initial, profile, measured)?;
 
     let mut idle = age(initial, profile)?;
     let mut applications = start_applications(initial, profile, measured)?;
-    if let Some(released) = profile.released {
+    if profile.is_upgraded {
         idle.send(IDLE_TOPICS[0], WAKING_COUNT)?;
-        upgrade(&release, released, profile, &mut applications)?;
+        upgrade(&release, profile, &mut applications)?;
     }
-    if profile.can_age() {
-        disks.crowd()?;
-    }
-    if profile.released.is_some() {
+    disks.crowd()?;
+    if profile.is_upgraded {
         std::thread::sleep(CLEANING_TIME);
         idle.ensure_delivered().context("the backlog from before the upgrade")?;
     }
@@ -108,15 +108,13 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
 }
 
 fn age<'a>(release: &'a Release, profile: &Profile) -> Result<IdleTopics<'a>> {
-    let abandons = profile.released.is_some_and(|released| released.can_age);
+    let abandons = profile.is_upgraded;
     let topics: Vec<_> = IDLE_TOPICS.into_iter().chain(abandons.then_some(ABANDONED_TOPIC)).collect();
     let mut idle = IdleTopics::create(release, &ClientKind::with_defaults(release)?, &topics)?;
     if abandons {
         idle.send(ABANDONED_TOPIC, WAKING_COUNT)?;
     }
-    if profile.can_age() {
-        idle.expire()?;
-    }
+    idle.expire()?;
     if abandons {
         idle.send(ABANDONED_TOPIC, WAKING_COUNT)?;
         idle.abandon(ABANDONED_TOPIC);
@@ -147,13 +145,11 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     // These override small.yaml. The clients use every thread pool, and mapped files count as memory.
     arguments.extend(["--set", "broker.jvm.direct=null,broker.jvm.heap=384Mi,broker.resources.limits.memory=8Gi"]);
     let aging = aging::arguments();
-    if profile.can_age() {
-        arguments.extend(aging.iter().map(String::as_str));
-    }
+    arguments.extend(aging.iter().map(String::as_str));
     if profile.forwards {
         arguments.extend(["--set", "broker.rollout.forward=true"]);
     }
-    if profile.released.is_some() {
+    if profile.is_upgraded {
         arguments.extend(["--set", super::upgrade::PIN, "--set", OPEN]);
     }
     if !profile.settings.is_empty() {
@@ -163,15 +159,9 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
 }
 
 /// Returns the released manifests in the namespace of `release`. Does not apply them.
-fn released_cluster(release: &Release, released: Released) -> Result<Release> {
+fn released_cluster(release: &Release) -> Result<Release> {
     let Release { testbed, namespace, .. } = release;
-    if released.has_proxy_node {
-        testbed.join_node(SPARE_NODE)?;
-        let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE_NODE.0}});
-        let taint = json!({"spec": {"taints": [{"key": "proxy", "effect": "NoSchedule"}]}});
-        testbed.client().patch(&node, "", &taint)?;
-    }
-    let manifests = read_to_string(testbed.tools.project.join(released.manifests))?;
+    let manifests = read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS))?;
     Ok(Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?))
 }
 
@@ -199,16 +189,13 @@ fn start_applications<'a>(
 }
 
 /// Applies the current manifests, and waits until they have replaced every broker.
-fn upgrade(release: &Release, released: Released, profile: &Profile, applications: &mut Applications) -> Result<()> {
+fn upgrade(release: &Release, profile: &Profile, applications: &mut Applications) -> Result<()> {
     let old_brokers = release.pods("broker");
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     Assertion::Rollout.label_error(wait_for("end of the old brokers", UPGRADE_TIMEOUT, || {
         let brokers = release.pods("broker");
         Ok(old_brokers.iter().all(|old| brokers.iter().all(|broker| broker.uid != old.uid)).then_some(()))
     }))?;
-    if released.loses_retries {
-        applications.history.excuse_pending_retries()?;
-    }
     await_recovery(release, profile, applications)
 }
 
@@ -273,7 +260,7 @@ fn inject_all(
     let deleting = deleted.windows(2).filter(|pair| pair[0] < pair[1]).count();
     let note = format!("log files were deleted in {deleting} of {} episodes", deleted.len() - 1);
     log_note(measured, note.clone());
-    checks.push(Assertion::Coverage.check(!profile.can_age() || 2 * deleting >= deleted.len() - 1, || note));
+    checks.push(Assertion::Coverage.check(2 * deleting >= deleted.len() - 1, || note));
     let is_covered = profile.has_every_fault(&counts) && (overlaps > 0 || profile.deck.is_empty());
     checks.push(Assertion::Coverage.check(is_covered, || "a fault or an overlap is missing".to_owned()));
     combine_checks(checks)

@@ -90,17 +90,17 @@ pub const UPGRADED: Scenario = Scenario {
     name: "chaos-upgraded",
     description: "`chaos` on a cluster that rmq 15b44d42 rendered, and that is first upgraded under the same load",
     run: |harness, measured| {
-        let profile =
-            Profile { workload: USUAL_CLIENTS, settings: "proxy.replicas=1", ..Profile::upgrading(LAST_RELEASE) };
+        let profile = Profile {
+            deck: SHORT_DECK.to_vec(),
+            workload: USUAL_CLIENTS,
+            settings: "proxy.replicas=1",
+            is_upgraded: true,
+            // An open cluster needs less CPU per message.
+            send_interval: Duration::from_millis(250),
+            ..Profile::default()
+        };
         run(harness, &profile, measured)
     },
-    ..SHORT
-};
-
-pub const UPGRADED_FROM_OLDER: Scenario = Scenario {
-    name: "chaos-upgraded-b9631158",
-    description: "`chaos-upgraded` from rmq b9631158, whose brokers may lose the retries that are pending",
-    run: |harness, measured| run(harness, &Profile::upgrading(B9631158), measured),
     ..SHORT
 };
 
@@ -133,9 +133,6 @@ const GO_GRPC: Part = Part(Client::GoGrpc, GRPC_KINDS);
 const SPRING: Part = Part(Client::Spring, &["normal", "batch", "ordered", "delayed", "transactional", "retried"]);
 
 const USUAL_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC, SPRING]);
-
-/// The topics of the manifests of b9631158. Their brokers do not replicate the sends of Spring 2.2.1.
-const RELEASED_CLIENTS: Workload = Workload(&[JAVA, GO, JAVA_GRPC, GO_GRPC]);
 
 /// Two cores cannot run these clients together with the usual ones.
 const OTHER_CLIENTS: Workload = Workload(&[
@@ -186,27 +183,6 @@ const WORST_CASE_EPISODES: &[&[Fault]] = &[
     ],
 ];
 
-/// What an earlier `rmq` rendered for the chaos scenarios. Do not edit the manifests: they represent a live cluster.
-#[derive(Clone, Copy)]
-pub(super) struct Released {
-    pub(super) manifests: &'static str,
-    /// The proxy selects a node of its own.
-    pub(super) has_proxy_node: bool,
-    /// The old master can lose the pending retries when it switches over.
-    pub(super) loses_retries: bool,
-    /// The manifests have the settings of [`crate::scenario::aging`].
-    pub(super) can_age: bool,
-}
-
-const LAST_RELEASE: Released = Released {
-    manifests: "tests/e2e/released/chaos-15b44d42.yaml",
-    has_proxy_node: false,
-    loses_retries: false,
-    can_age: true,
-};
-const B9631158: Released =
-    Released { manifests: "tests/e2e/released/chaos.yaml", has_proxy_node: true, loses_retries: true, can_age: false };
-
 /// The minimum length of a soak. It also continues until every kind of fault has occurred.
 #[derive(Clone, Copy)]
 pub(super) struct Soak {
@@ -227,8 +203,8 @@ pub(super) struct Profile {
     pub(super) settings: &'static str,
     /// Starts with forwarding.
     pub(super) forwards: bool,
-    /// Installs these manifests, and upgrades them before the first fault. The cluster stays open.
-    pub(super) released: Option<Released>,
+    /// Installs the released manifests, and upgrades them before the first fault. The cluster stays open.
+    pub(super) is_upgraded: bool,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
     pub(super) soak: Option<Soak>,
     /// The pause between two sends of each producer. The default saturates two cores.
@@ -238,12 +214,6 @@ pub(super) struct Profile {
 }
 
 impl Profile {
-    fn upgrading(released: Released) -> Self {
-        // An open cluster needs less CPU per message.
-        let (deck, send_interval) = (SHORT_DECK.to_vec(), Duration::from_millis(250));
-        Self { deck, workload: RELEASED_CLIENTS, released: Some(released), send_interval, ..Self::default() }
-    }
-
     fn soaking(harness: &Harness, workload: Workload) -> Self {
         let soak = match harness.inputs.minutes {
             Some(minutes) => Soak { time: Duration::from_mins(minutes), faults: 0 },
@@ -251,10 +221,6 @@ impl Profile {
         };
         let send_interval = Duration::from_millis(harness.inputs.send_interval.unwrap_or(1000));
         Self { deck: plan::full_deck(), workload, soak: Some(soak), send_interval, ..Self::default() }
-    }
-
-    pub(super) fn can_age(&self) -> bool {
-        self.released.is_none_or(|released| released.can_age)
     }
 
     pub(super) fn has_every_fault(&self, counts: &BTreeMap<Card, usize>) -> bool {
@@ -271,7 +237,7 @@ impl Default for Profile {
             groups: &[BROKER_GROUP],
             settings: "",
             forwards: false,
-            released: None,
+            is_upgraded: false,
             soak: None,
             send_interval: Duration::from_millis(500),
             warm_up: Duration::ZERO,
