@@ -47,7 +47,7 @@ impl Diagnostic {
     pub fn edit(&self) -> Option<&Edit> {
         self.help.as_ref()?.args().iter().find_map(|argument| match argument {
             MessageArg::Edit(edit) => Some(edit),
-            MessageArg::Text(_) | MessageArg::Sentence(_) => None,
+            MessageArg::Text(_) | MessageArg::Sentence(_) | MessageArg::Correction(_) => None,
         })
     }
 }

@@ -8,7 +8,7 @@ use std::ops::Deref;
 
 use serde::{Serialize, Serializer};
 
-use super::Edit;
+use super::{Correction, Edit};
 use crate::diagnostic::redact::{TextKind, hide, hide_in_quotes};
 
 /// A formatted English message that keeps its template and arguments, so that it can be translated later.
@@ -29,10 +29,9 @@ pub(crate) enum MessageArg {
     Sentence(Message),
     /// A fix for the values.
     Edit(Edit),
+    /// The name in a "did you mean".
+    Correction(Correction),
 }
-
-/// The template of "did you mean" messages. `is_suggestion` compares a message's template with this constant.
-const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
     /// Formats a template with its arguments. Secrets between backticks are masked.
@@ -65,13 +64,8 @@ impl Message {
     }
 
     /// Returns the "did you mean" message for a misspelt name.
-    pub(crate) fn suggestion(name: &str) -> Self {
-        Self::new(SUGGESTION_TEMPLATE, vec![MessageArg::Text(name.to_owned())])
-    }
-
-    /// Returns true for a "did you mean" message from [`Self::suggestion`].
-    pub(crate) fn is_suggestion(&self) -> bool {
-        self.template == Some(SUGGESTION_TEMPLATE)
+    pub(crate) fn suggestion(misspelt: &str, intended: &str) -> Self {
+        super::msg!("did you mean `{}`?", Correction::new(misspelt, intended))
     }
 
     /// Returns the template, with `{}` for each argument.
@@ -91,6 +85,7 @@ impl Message {
             Some(MessageArg::Text(text)) => text,
             Some(MessageArg::Sentence(message)) => message,
             Some(MessageArg::Edit(edit)) => &edit.field,
+            Some(MessageArg::Correction(correction)) => &correction.intended,
             None => self.template(),
         }
     }
@@ -112,6 +107,7 @@ impl MessageArg {
             Self::Text(text) => text.into(),
             Self::Sentence(message) => message.as_str().into(),
             Self::Edit(edit) => edit.to_string().into(),
+            Self::Correction(correction) => correction.intended.as_str().into(),
         }
     }
 }
@@ -174,10 +170,10 @@ impl From<&Self> for Message {
 }
 
 /// Wraps an argument of `msg!`, so that method resolution picks the conversion by type (autoref specialization). A
-/// `Message` or an `Edit` keeps its type. Every other type is formatted with `Display`.
+/// `Message` or a fix keeps its type. Every other type is formatted with `Display`.
 pub(crate) struct ArgWrapper<T>(pub T);
 
-/// Converts a `msg!` argument that is a `Message` or an `Edit`.
+/// Converts a `msg!` argument that is a `Message` or a fix.
 pub(crate) trait MessageToArg {
     /// Returns the argument that fills one `{}` placeholder (a "gap").
     fn gap(&self) -> MessageArg;
@@ -192,6 +188,12 @@ pub(crate) trait DisplayToArg {
 impl MessageToArg for ArgWrapper<&Message> {
     fn gap(&self) -> MessageArg {
         MessageArg::Sentence(self.0.clone())
+    }
+}
+
+impl MessageToArg for ArgWrapper<&Correction> {
+    fn gap(&self) -> MessageArg {
+        MessageArg::Correction(self.0.clone())
     }
 }
 

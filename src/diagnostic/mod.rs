@@ -6,6 +6,7 @@
 //! that looks like a secret.
 
 pub mod code;
+mod correction;
 mod edit;
 pub(crate) mod fact;
 pub mod message;
@@ -16,6 +17,7 @@ mod suggest;
 pub(crate) mod template;
 
 pub use code::Code;
+pub(crate) use correction::{Correction, Replacement};
 pub use edit::Edit;
 pub use message::Message;
 pub(crate) use message::MessageArg;

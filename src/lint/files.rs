@@ -178,8 +178,7 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
     let findings = values::lint_values(sources, Input::File(file), only_tree);
     let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_rmq_specific_key);
-    let suggests_correction = |finding: &Diagnostic| finding.texts().any(Message::is_suggestion);
-    let is_unrelated_key = |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !suggests_correction(finding);
+    let is_unrelated_key = |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && finding.correction().is_none();
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
         result.left.push((file, SkippedFile::ChartValues));
         return;

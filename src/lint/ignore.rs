@@ -84,8 +84,10 @@ fn no_effect_warning(ignore: &IgnoreDirective<'_>) -> Diagnostic {
 /// Returns the warning for a suppression that names no existing code.
 pub(crate) fn unknown_code_warning(token: &str) -> Diagnostic {
     let message = msg!("`{}` is not a code or rule name, so no finding is ignored", token);
-    let help = nearest_rule_name(token)
-        .map_or_else(|| msg!("use a code or name from a finding, such as `RMQ510`"), Message::suggestion);
+    let help = nearest_rule_name(token).map_or_else(
+        || msg!("use a code or name from a finding, such as `RMQ510`"),
+        |name| Message::suggestion(token, name),
+    );
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)
 }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::positions::Positions;
 use crate::diagnostic::source::{Location, Position, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Label, Message, MessageArg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Label, Message, MessageArg, Replacement};
 
 /// One diagnostic. Optional fields are omitted instead of being `null`.
 #[derive(Debug, Serialize)]
@@ -35,6 +35,9 @@ pub struct Finding<'a> {
     /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) edit: Option<&'a Edit>,
+    /// The fix of a "did you mean".
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replacement: Option<Replacement<'a>>,
     /// The message, notes and help, each split into a template and its arguments so that front ends can translate it.
     /// Texts without arguments are omitted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -94,7 +97,7 @@ pub(crate) fn document(data: &impl Serialize) -> String {
 /// Converts diagnostics to their serialisable form, in order.
 pub fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     let positions = Positions::new(sources, diagnostics);
-    diagnostics.iter().map(|diagnostic| to_finding(&positions, diagnostic)).collect()
+    diagnostics.iter().map(|diagnostic| to_finding(sources, &positions, diagnostic)).collect()
 }
 
 /// Returns one JSON object per diagnostic, each on its own line.
@@ -106,7 +109,7 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
         .collect()
 }
 
-fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
+fn to_finding<'a>(sources: &Sources, positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
     Finding {
         code: diagnostic.code.to_string(),
         name: diagnostic.code.name,
@@ -118,6 +121,7 @@ fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Find
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
+        replacement: diagnostic.replacement(sources),
         sentences: diagnostic.texts().filter(|message| !message.args().is_empty()).map(message_entry).collect(),
     }
 }

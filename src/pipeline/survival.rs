@@ -223,7 +223,7 @@ fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
     let error =
         Diagnostic::error(code::NOT_THERE, msg!("the cluster has no node or Pod named `{}`", excerpt.escape_debug()));
     let help = match nearest(name, model.names()) {
-        Some(suggestion) => msg!("did you mean `{}`?", suggestion),
+        Some(suggestion) => Message::suggestion(name, suggestion),
         None if model.nodes.is_empty() => "specify a Pod name or a node name".into(),
         None => msg!("available nodes: {}", model.nodes.join(", ")),
     };

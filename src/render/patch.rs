@@ -210,7 +210,7 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
 fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
     let suggest = |value: &Option<String>, candidates: Vec<&str>| {
         let value = value.as_ref().filter(|value| !candidates.contains(&value.as_str()))?;
-        nearest(value, candidates).map(|suggestion| msg!("did you mean `{}`?", suggestion))
+        nearest(value, candidates).map(|suggestion| Message::suggestion(value, suggestion))
     };
     let kinds = objects.iter().map(|object| object.kind).collect();
     let names = objects.iter().map(|object| object.name.as_str()).collect();

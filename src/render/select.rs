@@ -1,7 +1,7 @@
 //! Selects the objects to print, by `--only` and `agent.embed`.
 
 use crate::cluster::{Cluster, Role};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
 use crate::render::{self, Rendered};
 
 /// Keeps the objects that `only` selects, or all objects if `only` is empty. Fails if a selector matches no object.
@@ -62,7 +62,7 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
         Some(suggestion) if suggestion == selector => {
             "these values do not render that component; use `-o name` to list the rendered objects".into()
         }
-        Some(suggestion) => msg!("did you mean `{}`?", suggestion),
+        Some(suggestion) => Message::suggestion(selector, suggestion),
         None => msg!(
             "specify KIND/NAME as listed by `-o name`, or one of: {}",
             render::selectors().collect::<Vec<_>>().join(", ")

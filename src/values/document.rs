@@ -240,7 +240,7 @@ fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {
 /// Returns the error for an unknown top-level key of a `RocketMQCluster` document.
 fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
-        Some(suggestion) => Message::suggestion(suggestion),
+        Some(suggestion) => Message::suggestion(key, suggestion),
         None => "move values under `spec`".into(),
     };
     Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}` in a `{}` document", clip(key), KIND))

@@ -1,7 +1,7 @@
 //! Recognizes the objects of `rmq`'s API group among manifests.
 
 use crate::diagnostic::source::{SourceId, Sources};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::documents::{self, Document, Identity, Object};
 use crate::values::{self, Input};
 
@@ -64,7 +64,7 @@ fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
     let is_known_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
     let field = if is_known_kind { "apiVersion" } else { "kind" };
     let help = match nearest(kind, [values::KIND]) {
-        Some(suggestion) if !is_known_kind => msg!("did you mean `{}`?", suggestion),
+        Some(suggestion) if !is_known_kind => Message::suggestion(kind, suggestion),
         _ => msg!("use `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
     };
     let message =

@@ -14,6 +14,7 @@ mod completion;
 mod coredns;
 mod coredns_custom;
 mod coredns_merge;
+mod corrections;
 mod default_acl;
 mod deployments;
 mod encoding;

@@ -146,7 +146,7 @@ fn explain_key(
     let error =
         Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is not a known error code or RocketMQ config key", name));
     let suggestion = nearest(name, known_keys.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
-    Err(error.help(suggestion.map_or_else(usage_help, Message::suggestion)).into())
+    Err(error.help(suggestion.map_or_else(usage_help, |intended| Message::suggestion(name, intended))).into())
 }
 
 /// Formats a key's description, type, default and supported versions. `table` is the key list of the selected RocketMQ

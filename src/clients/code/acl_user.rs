@@ -55,8 +55,10 @@ impl AclUsers {
     pub(crate) fn select(users: Option<&mut Self>, name: &str) -> Result<(), Diagnostics> {
         let candidates = users.map(|users| &mut users.candidates);
         let suggestion = candidates.as_ref().and_then(|names| nearest(name, names.iter().map(String::as_str)));
-        let help =
-            suggestion.map_or_else(|| msg!("pass values that enable ACL and list this user"), Message::suggestion);
+        let help = suggestion.map_or_else(
+            || msg!("pass values that enable ACL and list this user"),
+            |user| Message::suggestion(name, user),
+        );
         if let Some(names) = candidates.filter(|names| names.iter().any(|other| other == name)) {
             *names = vec![name.to_owned()];
             return Ok(());

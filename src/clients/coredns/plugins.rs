@@ -3,7 +3,7 @@
 //! A distribution may build CoreDNS with extra plugins, so an unknown name is never an error.
 //! `cargo xtask test corefile-words` compares these lists with the real CoreDNS.
 
-use crate::diagnostic::{Diagnostic, Message, code, msg, nearest};
+use crate::diagnostic::{Correction, Diagnostic, Message, code, msg, nearest};
 
 /// The CoreDNS version that these lists describe.
 pub const VERSION: &str = "1.15";
@@ -83,6 +83,7 @@ fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: 
         return Some(Diagnostic::info(code::COREFILE_SYNTAX, message).help(help));
     };
     let message = msg!("CoreDNS has no {}, so it cannot load this Corefile", subject);
-    let help = msg!("did you mean `{}`? Ignore this if your CoreDNS build includes `{}`", suggestion, name);
+    let correction = Correction::new(name, suggestion);
+    let help = msg!("did you mean `{}`? Ignore this if your CoreDNS build includes `{}`", correction, name);
     Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help))
 }

@@ -162,7 +162,7 @@ fn check_services(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut
     let Some(first) = names.first() else { return };
     if let Some(unknown) = cluster.external.load_balancer.services.keys().find(|name| !names.contains(*name)) {
         let help = match nearest(unknown, names.iter().map(String::as_str)) {
-            Some(name) => Message::suggestion(name),
+            Some(name) => Message::suggestion(unknown, name),
             None => msg!("use the name of a Service of type `LoadBalancer`, such as `{}`", first),
         };
         let field = input.multiline_fact(&format!("{SERVICES_FIELD}.{unknown}"), ());

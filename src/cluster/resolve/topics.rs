@@ -77,7 +77,7 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
             }
             let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
             let help = match suggestion {
-                Some(suggestion) => msg!("did you mean `{}`?", suggestion),
+                Some(suggestion) => Message::suggestion(&rule.topic, suggestion),
                 None => "add the topic to `topics`, or ignore this warning if it is created elsewhere".into(),
             };
             let field = input.field_fact(&format!("acl.users[{user_index}].rules[{rule_index}].topic"), ());

@@ -90,7 +90,7 @@ pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
 pub fn translate(message: &Message) -> Option<String> {
     let args = message.args().iter().map(|arg| match arg {
         MessageArg::Sentence(inner) => translate(inner).unwrap_or_else(|| inner.to_string()),
-        MessageArg::Text(_) | MessageArg::Edit(_) => arg.english().into_owned(),
+        MessageArg::Text(_) | MessageArg::Edit(_) | MessageArg::Correction(_) => arg.english().into_owned(),
     });
     let args: Vec<String> = args.collect();
     let chinese_template = lookup(message.template())?;

@@ -96,7 +96,7 @@ impl<'a> Validator<'a> {
         let message = msg!("unknown field `{}` in {}", entry.key, self.object_name);
         let suggestion = nearest(&entry.key, fields.iter().map(|(name, _)| *name));
         let finding = Diagnostic::error(code::UNKNOWN_FIELD, message).at(entry.key_location);
-        self.report(finding, suggestion.map(|name| msg!("did you mean `{}`?", name)));
+        self.report(finding, suggestion.map(|name| Message::suggestion(&entry.key, name)));
     }
 
     /// Reports a type error. The message omits the value, which may be a secret.

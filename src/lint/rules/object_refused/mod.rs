@@ -99,7 +99,11 @@ pub(crate) fn check_kind_spelling(object: &Object<'_>) -> Option<Diagnostic> {
     }
     let intended = nearest(kind, KINDS.into_iter().filter(|known| schema::knows(version, known)))?;
     let message = msg!("the API server rejects this object: `{}` has no kind `{}`", version, kind);
-    Some(Diagnostic::error(CODE, message).at(object.node.get("kind")?.location).help(Message::suggestion(intended)))
+    Some(
+        Diagnostic::error(CODE, message)
+            .at(object.node.get("kind")?.location)
+            .help(Message::suggestion(kind, intended)),
+    )
 }
 
 /// Reports an invalid `metadata.name`. A Service needs a DNS label, and other kinds need a DNS subdomain.

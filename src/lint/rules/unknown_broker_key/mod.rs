@@ -89,7 +89,7 @@ fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) ->
         (Some(absence), None) => {
             msg!("`{}` {}: remove it, or change `version`", entry.key.value, describe_key_absence(absence))
         }
-        (_, Some(name)) => Message::suggestion(name),
+        (_, Some(name)) => Message::suggestion(&entry.key, name),
         (None, None) => "remove the key; if a custom image reads it, move it to `broker.configUnchecked`".into(),
     })
 }
@@ -99,7 +99,7 @@ fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry,
     let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
     let severity = ignored_key_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
     base_finding(severity, keys, version, entry).help(match (absence, intended) {
-        (_, Some(name)) => Message::suggestion(name),
+        (_, Some(name)) => Message::suggestion(&entry.key, name),
         (Some(Absence::Until(added_in)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", added_in),
         (_, None) => "remove the key".into(),
     })
@@ -284,5 +284,5 @@ fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic
         msg!("`{}` is ignored: the key contains an invalid character", redacted)
     };
     let finding = entry.key.finding(ignored_key_severity(file, intended, entry, config), CODE, message);
-    finding.help(intended.map_or_else(|| REMOVE_KEY_HELP.into(), Message::suggestion))
+    finding.help(intended.map_or_else(|| REMOVE_KEY_HELP.into(), |name| Message::suggestion(&redacted, name)))
 }

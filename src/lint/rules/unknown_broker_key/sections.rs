@@ -45,7 +45,8 @@ fn unknown_key(cluster: &Cluster, section: &str, file: ConfigFile, entry: &Confi
     } else if let Some(help) = other_section_help(table, file, &entry.key) {
         help
     } else {
-        intended_key(table, file, &entry.key).map_or_else(|| "remove the key".into(), Message::suggestion)
+        intended_key(table, file, &entry.key)
+            .map_or_else(|| "remove the key".into(), |name| Message::suggestion(&entry.key, name))
     };
     finding.note("RocketMQ silently ignores unknown keys").help(help)
 }

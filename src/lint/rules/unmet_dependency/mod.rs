@@ -81,7 +81,7 @@ fn check_class(cluster: &Cluster, entry: &ConfigEntry, class: &str) -> Option<Di
     }
     let moved = table.plug_in_classes().find(|known| known.rsplit('.').next() == name.rsplit('.').next());
     let help = match moved.or_else(|| nearest(name, table.plug_in_classes())) {
-        Some(known) => Message::suggestion(&format!("{OWN_PACKAGE}{known}")),
+        Some(known) => Message::suggestion(class, &format!("{OWN_PACKAGE}{known}")),
         None => "use a class of this version, or an image that adds the class".into(),
     };
     let message = msg!("`{}` names a class that RocketMQ {} does not provide for it", entry.key.value, table.version());

@@ -141,7 +141,7 @@ impl Validator<'_> {
         let message = msg!("`{}` is {}, but {} is expected", target.path, quote(text), format_alternatives(choices));
         let case_insensitive_match = choices.iter().copied().find(|choice| choice.eq_ignore_ascii_case(text));
         let help = match case_insensitive_match.or_else(|| nearest(text, choices.iter().copied())) {
-            Some(choice) if !choice.is_empty() => msg!("did you mean `{}`?", choice),
+            Some(choice) if !choice.is_empty() => Message::suggestion(text, choice),
             _ => msg!("use {}", format_alternatives(choices)),
         };
         let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help);

@@ -63,13 +63,13 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, parent_path: &str, key:
         return msg!("nest the keys: use `{}:` with `{}:` indented below it", parent, clip(nested));
     }
     if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
-        return Message::suggestion(suggestion);
+        return Message::suggestion(key, suggestion);
     }
     let synonym = OTHER_CHART_KEY_SYNONYMS.iter().find(|(other_key, _)| other_key.eq_ignore_ascii_case(key));
     if let Some((_, equivalent)) = synonym
         && find(fields, equivalent).is_some()
     {
-        return Message::suggestion(equivalent);
+        return Message::suggestion(key, equivalent);
     }
     let sections = sections_with_key(root_fields, parent_path, key);
     if !sections.is_empty() {
