@@ -87,8 +87,7 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
     let enabled_passes = post_render::enabled(config);
     let checksums = Checksums::default();
     let inventory = &result.inventory;
-    let context =
-        Context { config, found: inventory, checksums: &checksums, document: document_index, namespace: None };
+    let context = Context { config, inventory, checksums: &checksums, document: document_index, namespace: None };
     let mut after = node.clone();
     let mut new_documents = Vec::new();
     let mut new_list_items = Vec::new();

@@ -38,5 +38,5 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> 
     let release = RequestedRelease { name, namespace, helm_namespace: None };
     let assessment =
         pipeline::assess(sources, &Input::File(old), &Input::File(new), &release).prepend(notices).fail_on_errors();
-    assessment.map(|assessment| Output { output: assessment::text(&assessment, language) })
+    assessment.map(|assessment| Output { output: plan::text(&assessment, language) })
 }
