@@ -442,7 +442,7 @@ mod tests {
         );
         let include_all = true;
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
-        let named_tier_count = 19;
+        let named_tier_count = 21;
         assert_eq!(all.len() + named_tier_count, ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }
