@@ -116,6 +116,18 @@ public final class BrokerParts {
         } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
             reportMissing("the fix for the idle scan of POP checkpoints", e);
         }
+        installAcl(broker);
+        try {
+            if (Boolean.getBoolean(Relay.PROPERTY)) {
+                Forwarding.install(broker);
+                System.out.println("rmq-agent: forwarding is enabled");
+            }
+        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
+            reportMissing("forwarding", e);
+        }
+    }
+
+    private static void installAcl(BrokerController broker) {
         try {
             if (System.getProperty(UserCopy.FIRST_GROUP) != null) {
                 new UserCopy(broker).atStartup();
@@ -135,14 +147,6 @@ public final class BrokerParts {
             BlockedBroker.install(broker);
         } catch (IOException | LinkageError | RuntimeException e) {
             reportMissing("a record of whether its clients have passwords", e);
-        }
-        try {
-            if (Boolean.getBoolean(Relay.PROPERTY)) {
-                Forwarding.install(broker);
-                System.out.println("rmq-agent: forwarding is enabled");
-            }
-        } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
-            reportMissing("forwarding", e);
         }
     }
 
