@@ -9,6 +9,7 @@ use anyhow::{Context, Result};
 use serde::Deserialize;
 
 use crate::kubelet::pods::PodHandle;
+use crate::node::NodeMode;
 use crate::process::{capture_stdout, exit_code, output_with_stdin};
 use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
@@ -122,9 +123,15 @@ impl<'a> StatusPipeline<'a> {
 
     /// Runs a shell script in the Pod, and returns its output.
     pub fn run_in_pod(&self, script: &str) -> Result<String> {
-        // The simulated kubelet does not serve `kubectl exec`, so enter the container directly.
-        let shell = self.pod.snapshot().exec_handle.and_then(|handle| handle.exec(&["sh".to_owned()]));
-        let mut shell = shell.with_context(|| format!("Pod {} has no running container", self.pod.name))?;
+        let mut shell = if self.testbed.tools.node_mode() == NodeMode::Real {
+            let mut kubectl = self.testbed.kubectl();
+            kubectl.args(["exec", "-i", "-n", &self.pod.namespace, &self.pod.name, "--", "sh"]);
+            kubectl
+        } else {
+            // The simulated kubelet does not serve `kubectl exec`, so enter the container directly.
+            let shell = self.pod.snapshot().exec_handle.and_then(|handle| handle.exec(&["sh".to_owned()]));
+            shell.with_context(|| format!("Pod {} has no running container", self.pod.name))?
+        };
         Ok(String::from_utf8(output_with_stdin(&mut shell, script)?)?)
     }
 
