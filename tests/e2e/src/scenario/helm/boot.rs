@@ -110,11 +110,12 @@ fn running_pods(release: &Release) -> Result<Vec<String>> {
 /// Uninstalls the release, waits for its Pods to terminate, and checks that the PVCs remain bound.
 fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     let (testbed, namespace): (&Testbed, _) = (&release.testbed, &release.namespace);
+    let claims = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?.len();
     Assertion::Helm.label_error(helm.run(&["uninstall", Release::DEFAULT_NAME, "-n", namespace]))?;
     wait_for("end of the Pods", Duration::from_mins(3), || {
         Ok(testbed.kubelet.pods(namespace).is_empty().then_some(()))
     })?;
     let pvcs = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
     let bound = pvcs.iter().filter(|pvc| pvc["status"]["phase"] == "Bound").count();
-    Assertion::Persistence.check(bound == 3, || format!("{bound} of 3 claims are bound"))
+    Assertion::Persistence.check(bound == claims && bound >= 3, || format!("{bound} of {claims} claims are bound"))
 }
