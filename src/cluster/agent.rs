@@ -1,5 +1,6 @@
 //! Which Pods run the Java agent (`agent/`), and where they mount it.
 
+use super::consumer_groups::GROUPS_FILE_KEY;
 use super::retention::RESERVED_HOURS_KEY;
 use super::{Cluster, Role, naming};
 use crate::values::Mode;
@@ -17,7 +18,7 @@ pub(crate) const GUARD_MARKER: (&str, &str) = ("rmqReplicationGuard", "expected"
 
 /// Returns true for a broker.conf line that `rmq` renders for the agent, and that RocketMQ ignores.
 pub(crate) fn is_agent_setting(key: &str, value: &str) -> bool {
-    (key, value) == GUARD_MARKER || key == RESERVED_HOURS_KEY
+    (key, value) == GUARD_MARKER || [RESERVED_HOURS_KEY, GROUPS_FILE_KEY].contains(&key)
 }
 
 impl Cluster {

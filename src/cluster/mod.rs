@@ -12,6 +12,7 @@ pub(crate) mod agent;
 pub(crate) mod agent_command;
 pub(crate) mod config;
 pub(crate) mod console;
+pub(crate) mod consumer_groups;
 mod encryption;
 mod external;
 pub(crate) mod image_reference;
@@ -475,7 +476,7 @@ pub(crate) struct Topics {
     pub(crate) process: Process,
     /// The topics that must exist.
     pub(crate) topics: Vec<Topic>,
-    /// The consumer groups that must exist.
+    /// The declared consumer groups: those in `groups`, and then those that only an ACL rule names.
     pub(crate) groups: Vec<ConsumerGroup>,
     /// The names of the topics to delete.
     pub(crate) absent_topics: Vec<String>,

@@ -6,9 +6,10 @@ use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::config::MIXED_TOPICS_KEY;
+use crate::cluster::consumer_groups::{AUTO_CREATE_KEY, GROUPS_FILE, GROUPS_FILE_KEY};
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY, Retention, STOCK_CLEANER_OFF};
-use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role};
+use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role, naming};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
 use crate::rocketmq::timer::TimerConfig;
@@ -106,6 +107,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
         .chain(cluster.proxies.is_some().then_some(ACK_QUEUE_WAIT))
         .chain(cluster.broker_pool_sizes())
         .chain(cluster.expects_replication_guard().then_some(GUARD_MARKER))
+        .chain(cluster.keeps_unconsumed().then_some((AUTO_CREATE_KEY, "false")))
         .chain(cluster.has_mixed_topic().then_some((MIXED_TOPICS_KEY, "true")))
         .chain(shared_acl_settings(cluster, Role::Broker));
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
@@ -117,6 +119,8 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
     }
     if cluster.keeps_unconsumed() {
         settings.insert(RESERVED_HOURS_KEY.to_owned(), Retention::new(cluster).hours.to_string());
+        // The kubelet updates this mount. The copy that is merged with Secrets is made only at startup.
+        settings.insert(GROUPS_FILE_KEY.to_owned(), format!("{}/{GROUPS_FILE}", naming::CONFIG_DIR));
         settings.extend(STOCK_CLEANER_OFF.map(|(key, value)| (key.to_owned(), value.to_owned())));
     }
     settings

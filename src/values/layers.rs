@@ -27,12 +27,13 @@ enum EntryKind {
 }
 
 /// A dropped topic or consumer group stays on the brokers, so it is only a warning.
-const GUARDED_LISTS: [GuardedList; 5] = [
+const GUARDED_LISTS: [GuardedList; 6] = [
     GuardedList { path: "acl.users", severity: Severity::Error, entries: EntryKind::Named },
     GuardedList { path: "networkPolicy.clients", severity: Severity::Error, entries: EntryKind::Client },
     GuardedList { path: "broker.rebuild", severity: Severity::Error, entries: EntryKind::Rebuild },
     GuardedList { path: "topics", severity: Severity::Warning, entries: EntryKind::Named },
     GuardedList { path: "groups", severity: Severity::Warning, entries: EntryKind::Named },
+    GuardedList { path: "transientGroups", severity: Severity::Error, entries: EntryKind::Named },
 ];
 
 /// Checks the values `later`, of the file with this `text`, before they are merged into `earlier`.
@@ -110,7 +111,7 @@ impl GuardedList {
         let entries = node.as_mapping().into_iter().flatten().map(|entry| (Some(&entry.key), &entry.value));
         let name = |(key, item): (Option<&String>, &Node)| match self.entries {
             _ if item.value == Value::Null => None,
-            EntryKind::Named => key.cloned().or_else(|| item.get("name")?.scalar_to_string()),
+            EntryKind::Named => key.cloned().or_else(|| item.get("name").unwrap_or(item).scalar_to_string()),
             EntryKind::Rebuild => item.get("from")?.scalar_to_string(),
             EntryKind::Client => Some(client_name(item)),
         };

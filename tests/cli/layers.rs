@@ -12,7 +12,12 @@ use super::rmq;
 
 /// Runs a command with one `-f` for each text. The files are named `0.yaml`, `1.yaml` and so on.
 fn run(command: &str, files: &[&str]) -> CommandOutput {
-    let (mut dir, mut line) = (TempDir::new(), format!("{command} --message-format concise"));
+    run_verbose(&format!("{command} --message-format concise"), files)
+}
+
+/// Like `run`, but each finding has its help.
+pub(crate) fn run_verbose(command: &str, files: &[&str]) -> CommandOutput {
+    let (mut dir, mut line) = (TempDir::new(), command.to_owned());
     for (index, text) in files.iter().enumerate() {
         dir = dir.with_file(&format!("{index}.yaml"), text);
         write!(line, " -f {index}.yaml").unwrap();

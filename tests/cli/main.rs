@@ -11,6 +11,7 @@ mod agent;
 mod chart;
 mod client;
 mod completion;
+mod consumer_groups;
 mod coredns;
 mod coredns_custom;
 mod coredns_merge;

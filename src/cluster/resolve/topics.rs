@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::{ResolveInput, resolve_process};
+use crate::cluster::consumer_groups::AUTO_CREATE_KEY;
 use crate::cluster::{Cluster, Image, Role, Topics, naming};
 use crate::diagnostic::{Diagnostics, Edit, Message, code, msg, nearest};
 use crate::values::schema::format;
-use crate::values::{AccessRule, MessageType, Topic};
+use crate::values::{AccessRule, ConsumerGroup, MessageType, Topic, Values};
 
 /// The prefix of the consumer groups that RocketMQ and the agent use themselves.
 const SYSTEM_GROUP_PREFIX: &str = "CID_RMQ_SYS_";
@@ -17,7 +18,8 @@ const MAX_SUGGESTIONS: usize = 50;
 /// Resolves the Job that creates topics and consumer groups; `None` if the values declare neither.
 pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
     let (topics, groups) = (&input.values.topics, &input.values.groups);
-    let is_needed = !topics.is_empty() || !groups.is_empty();
+    let from_rules = groups_from_rules(input.values);
+    let is_needed = !topics.is_empty() || !groups.is_empty() || !from_rules.is_empty();
     is_needed.then(|| Topics {
         process: resolve_process(
             input,
@@ -27,14 +29,37 @@ pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> 
             None,
         ),
         topics: topics.iter().filter(|topic| !topic.absent).cloned().collect(),
-        groups: groups.iter().filter(|group| !group.absent).cloned().collect(),
+        groups: groups.iter().filter(|group| !group.absent).cloned().chain(from_rules).collect(),
         absent_topics: topics.iter().filter(|topic| topic.absent).map(|topic| topic.name.clone()).collect(),
         absent_groups: groups.iter().filter(|group| group.absent).map(|group| group.name.clone()).collect(),
     })
 }
 
+/// Returns the consumer groups that only an ACL rule declares, by naming the group or its dead letters.
+///
+/// Without the agent there are none: such a group would be unordered, and would reorder a `fifo` topic.
+fn groups_from_rules(values: &Values) -> Vec<ConsumerGroup> {
+    let users = values.acl.users.iter().filter(|_| values.acl.enabled && values.agent.enabled);
+    let mut names: BTreeSet<&str> = users.flat_map(|user| &user.rules).map(group_of_rule).collect();
+    let transient = values.transient_groups.iter().filter(|_| !values.broker.delete_unconsumed);
+    for name in values.groups.iter().map(|group| &group.name).chain(transient) {
+        names.remove(name.as_str());
+    }
+    // The format excludes wildcards.
+    names.retain(|name| format::CONSUMER_GROUP.accepts(name) && !name.starts_with(SYSTEM_GROUP_PREFIX));
+    let group =
+        |name: &str| ConsumerGroup { name: name.to_owned(), ordered: false, retry_max_times: None, absent: false };
+    names.into_iter().map(group).collect()
+}
+
+/// Returns the consumer group or prefix that a rule refers to. It is empty for an ordinary topic.
+fn group_of_rule(rule: &AccessRule) -> &str {
+    rule.topic.strip_prefix(format::DEAD_LETTER_PREFIX).unwrap_or(&rule.group)
+}
+
 /// Reports duplicate and reserved names, ACL rules for missing topics and groups, and what needs the agent.
 pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    check_transient_groups(input, diagnostics);
     let Some(declared) = &cluster.topics else { return };
     let mut names = BTreeSet::new();
     for (index, Topic { name, .. }) in input.values.topics.iter().enumerate() {
@@ -67,6 +92,24 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
     }
 }
 
+/// Reports the entries of `transientGroups` that are reserved, or also in `groups`.
+fn check_transient_groups(input: &ResolveInput<'_>, diagnostics: &mut Diagnostics) {
+    let groups = input.values.groups.iter().filter(|group| !group.absent);
+    let declared: BTreeSet<&String> = groups.map(|group| &group.name).collect();
+    for (index, name) in input.values.transient_groups.iter().enumerate() {
+        let field = format!("transientGroups[{index}]");
+        if name.starts_with(SYSTEM_GROUP_PREFIX) {
+            let message = msg!("the brokers need the consumer group `{}` themselves", name);
+            diagnostics.push(input.invalid_value(&field, message).help("remove it from `transientGroups`"));
+        } else if declared.contains(name) {
+            let message = msg!("consumer group `{}` is in both `groups` and `transientGroups`", name);
+            let help = "remove it from `transientGroups` to keep its unread messages, or from `groups` if it needs no \
+                        backlog";
+            diagnostics.push(input.field_fact(&field, ()).error(code::CONTRADICTION, message).help(help));
+        }
+    }
+}
+
 /// The Job of earlier values can still be running, so only the topic sync may delete.
 fn check_deletions_without_agent(input: &ResolveInput<'_>, diagnostics: &mut Diagnostics) {
     let topics = input.values.topics.iter().map(|topic| topic.absent).enumerate();
@@ -87,7 +130,7 @@ fn check_order_without_agent(input: &ResolveInput<'_>, cluster: &Cluster, diagno
     let Some(index) = input.values.topics.iter().position(is_fifo).filter(|_| cluster.proxies.is_some()) else {
         return;
     };
-    if cluster.brokers.config_switch("autoCreateSubscriptionGroup") == Some(false) {
+    if cluster.brokers.config_switch(AUTO_CREATE_KEY) == Some(false) {
         return;
     }
     let message = "without the agent, an undeclared gRPC consumer group receives a `fifo` topic out of order";
@@ -119,8 +162,8 @@ fn check_acl_rules(input: &ResolveInput<'_>, cluster: &Cluster, declared: &Topic
             || topics.contains(name)
     };
     let mut suggestions = 0..MAX_SUGGESTIONS;
-    let mut check = |AccessRule { topic, group, .. }: &AccessRule| {
-        let group = topic.strip_prefix(format::DEAD_LETTER_PREFIX).unwrap_or(group);
+    let mut check = |rule: &AccessRule| {
+        let (topic, group) = (&rule.topic, group_of_rule(rule));
         let remove = || msg!("remove the rule, or remove `absent: true`");
         if absent_groups.contains(group) {
             return Some((msg!("an ACL rule refers to consumer group `{}`, which is absent", group), remove()));

@@ -169,6 +169,10 @@ impl UnusedKeyChecker<'_> {
         if self.cluster.topics.is_none() {
             self.report(&["topicsJob"], "the Job is not rendered, because `topics` and `groups` are empty");
         }
+        if !self.cluster.keeps_unconsumed() {
+            let reason = "no consumer group holds messages without the agent, or with `broker.deleteUnconsumed`";
+            self.report(&["transientGroups"], reason);
+        }
         if !self.cluster.version.is_v5() {
             let reason = "RocketMQ 4 has no topic types: every topic accepts all messages, and clients handle ordering";
             for (index, topic) in topics.iter().enumerate() {

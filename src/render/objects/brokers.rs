@@ -12,6 +12,7 @@ use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};
 use super::{
     Object, ObjectRenderer, agent, coordinator, credentials, disruption_budget, network, store, workload_object,
 };
+use crate::cluster::consumer_groups::GROUPS_FILE;
 use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::render::builtin_metrics::BuiltinMetrics;
@@ -40,8 +41,10 @@ const GRACE_PERIOD_SECONDS: u32 = 120;
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let logback = logback::render_config_file(cluster, Role::Broker, renderer)?;
+    let consumer_groups =
+        cluster.transient_groups().map(|groups| ConfigMapFile { name: GROUPS_FILE.to_owned(), text: groups.to_file() });
     for group in &cluster.groups {
-        render_group(cluster, group, &logback, renderer)?;
+        render_group(cluster, group, &logback, consumer_groups.as_ref(), renderer)?;
     }
     Ok(())
 }
@@ -51,6 +54,7 @@ fn render_group(
     cluster: &Cluster,
     group: &BrokerGroup,
     logback: &ConfigMapFile,
+    consumer_groups: Option<&ConfigMapFile>,
     renderer: &mut ObjectRenderer,
 ) -> Result<(), Diagnostics> {
     let (component, name) = (Component::Broker(group.index), &group.stateful_set);
@@ -59,7 +63,8 @@ fn render_group(
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|_| credentials::users_file(cluster)));
     let checksum = network::checksum_annotation(&files);
-    // This line is added only after the checksum is computed, so that a change to it restarts no broker.
+    // This file and this line are added after the checksum is computed, so that their changes restart no broker.
+    files.extend(consumer_groups.cloned());
     if let Some(line) = broker_config::deletion_batch_line(cluster) {
         let broker_configs = files.iter_mut().take(group.members.len());
         broker_configs.for_each(|file| file.text.push_str(&line));

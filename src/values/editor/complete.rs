@@ -94,7 +94,7 @@ fn field_completion(field: &'static Field, context: &CursorContext, newline: &st
             format!(":{newline}{indent}")
         }
         // Lists of mappings or of strings.
-        Kind::Rows(_) | Kind::Named { .. } | Kind::Texts(_) => format!(":{newline}{indent}- "),
+        Kind::Rows(_) | Kind::Named { .. } | Kind::Texts(_) | Kind::Names(_) => format!(":{newline}{indent}- "),
         _ => ": ".to_owned(),
     };
     Completion {

@@ -61,7 +61,9 @@ fn describe_field(field: &'static Field) -> FieldInfo {
         _ => (None, None),
     };
     let pattern = match kind {
-        Kind::Text { format, .. } | Kind::Amount { format, .. } | Kind::Texts(format) => format.pattern,
+        Kind::Text { format, .. } | Kind::Amount { format, .. } | Kind::Texts(format) | Kind::Names(format) => {
+            format.pattern
+        }
         _ => None,
     };
     FieldInfo {
@@ -90,7 +92,7 @@ fn kind_name(kind: &Kind) -> &'static str {
         Kind::Text { .. } => "text",
         Kind::Amount { .. } => "amount",
         Kind::Choice { .. } => "choice",
-        Kind::Texts(_) => "texts",
+        Kind::Texts(_) | Kind::Names(_) => "texts",
         Kind::TextMap { .. } => "textMap",
         Kind::Amounts { .. } => "amounts",
         Kind::Settings(_) => "settings",

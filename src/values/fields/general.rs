@@ -124,10 +124,16 @@ section! {
         "Topics to create. Only `absent: true` deletes one. See docs/topics.md.",
         "应用需要的主题。只有 `absent: true` 才会删除主题：见 docs/zh/topics.md。";
     "groups" groups: Vec<ConsumerGroup> = Kind::Named { key: &format::CONSUMER_GROUP, fields: &[ConsumerGroup::FIELDS] },
-        "Consumer groups to create in advance. RocketMQ creates others on first use, unless \
-         `autoCreateSubscriptionGroup` is false.",
-        "在第一个消费者连接之前就必须存在的消费组。其余由 RocketMQ 自动创建，\
-         除非关闭了 `autoCreateSubscriptionGroup`。";
+        "Consumer groups to create. Brokers keep a message until these groups have consumed it. A group that an ACL \
+         rule names without a wildcard needs no entry. See docs/topics.md.",
+        "要创建的消费组。消息在被这些消费组消费之前会一直保留。ACL 规则中不带通配符写出的消费组无需在此列出：\
+         见 docs/zh/topics.md。";
+    "transientGroups" transient_groups: Vec<String> = Kind::Names(&format::GROUP_PATTERN),
+        "Consumer groups that need no backlog: names, or prefixes such as `anonymous_*`. Brokers create them on first \
+         use, keep no unread messages for them, and remove them after 7 days without a consumer. A change restarts no \
+         broker.",
+        "不需要保留积压消息的临时消费组：写名称，或 `anonymous_*` 这样的前缀。Broker 在首次使用时创建它们，\
+         不为其保留未读消息，并在连续 7 天没有消费者后将其删除。修改此项不会重启 Broker。";
     "topicsJob" topics_job: TopicsJob = Kind::Section(&[TopicsJob::FIELDS, AGENT_RESOURCES, COMMON]),
         "The Job and the Deployment that apply `topics` and `groups` to the brokers.",
         "把 `topics` 和 `groups` 应用到 Broker 的 Job 和 Deployment。";

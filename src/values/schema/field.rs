@@ -73,6 +73,8 @@ pub enum Kind {
     },
     /// A list of strings, empty by default.
     Texts(&'static Format),
+    /// Like `Texts`, but the user may also write a map with the values `{}`, which merges across files.
+    Names(&'static Format),
     /// A map of strings, empty by default.
     TextMap {
         /// The format of the keys.
@@ -188,7 +190,7 @@ impl Kind {
             | Self::Table { .. }
             | Self::Tree
             | Self::Object(_) => "a mapping",
-            Self::Named { .. } => "a list or a mapping",
+            Self::Named { .. } | Self::Names(_) => "a list or a mapping",
             Self::Any => "a value",
             Self::Switch(_) | Self::OptionalSwitch => "a boolean",
             Self::Number { .. } => "an integer",

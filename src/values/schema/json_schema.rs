@@ -65,6 +65,10 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
             vec![("enum", list(choices.iter().map(|choice| Value::from(*choice)).chain([Value::Null])))]
         }
         Kind::Texts(format) => array_schema(string_schema(&["string"], format, false)),
+        Kind::Names(format) => {
+            let entry = vec![("type", string_array(&["object", "null"])), ("additionalProperties", false.into())];
+            list_or_map_schema(format, string_schema(&["string"], format, false), entry)
+        }
         Kind::TextMap { key, value } => map_schema(key, string_schema(&["string", "null"], value, false)),
         Kind::Amounts { key, value, .. } => map_schema(key, string_schema(&["string", "number", "null"], value, false)),
         Kind::Settings(key) => map_schema(key, vec![("type", string_array(&["string", "number", "boolean", "null"]))]),
@@ -72,11 +76,7 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
         Kind::Named { key, fields } => {
             let mut entry = section_schema(fields, string_array(&["object", "null"]), language);
             entry.retain(|(keyword, _)| *keyword != "required");
-            // Each keyword applies to only one of the two types.
-            let mut members = map_schema(key, entry);
-            members.extend(array_schema(section_schema(fields, "object".into(), language)));
-            members.push(("type", string_array(&["array", "object", "null"])));
-            members
+            list_or_map_schema(key, section_schema(fields, "object".into(), language), entry)
         }
         Kind::Table { key, fields } => {
             map_schema(key, section_schema(fields, string_array(&["object", "null"]), language))
@@ -107,6 +107,14 @@ fn map_schema(key_format: &Format, value_schema: JsonMembers) -> JsonMembers {
     ]
 }
 
+fn list_or_map_schema(key_format: &Format, item_schema: JsonMembers, value_schema: JsonMembers) -> JsonMembers {
+    // Each keyword applies to only one of the two types.
+    let mut members = map_schema(key_format, value_schema);
+    members.extend(array_schema(item_schema));
+    members.push(("type", string_array(&["array", "object", "null"])));
+    members
+}
+
 /// Returns the default of a field, if it has one. A section has no default, because each of its fields has its own.
 pub fn default(kind: &Kind) -> Option<Value> {
     match kind {
@@ -115,7 +123,9 @@ pub fn default(kind: &Kind) -> Option<Value> {
         Kind::Number { default, .. } => default.map(Value::from),
         Kind::Text { default, .. } => default.map(Value::from),
         Kind::Amount { default, .. } | Kind::Choice { default, .. } => Some((*default).into()),
-        Kind::Texts(_) | Kind::Rows(_) | Kind::Named { .. } | Kind::Objects(_) => Some(Value::Sequence(Vec::new())),
+        Kind::Texts(_) | Kind::Names(_) | Kind::Rows(_) | Kind::Named { .. } | Kind::Objects(_) => {
+            Some(Value::Sequence(Vec::new()))
+        }
         Kind::TextMap { .. } | Kind::Settings(_) | Kind::Table { .. } | Kind::Object(_) | Kind::Tree => {
             Some(mapping::<&str>([]))
         }

@@ -27,12 +27,12 @@ impl MapKeys {
         for Entry { key, value: node, .. } in section {
             match (find(fields, key).map(|field| &field.kind), &mut node.value) {
                 (Some(Kind::Section(nested)), _) => self.convert_section(nested, node, &join(path, key)),
-                (Some(Kind::Named { fields: nested, .. }), Value::Mapping(map)) => {
+                (Some(kind @ (Kind::Named { .. } | Kind::Names(_))), Value::Mapping(map)) => {
                     let entries = std::mem::take(map).into_iter().filter(|entry| entry.value.value != Value::Null);
                     let mut entries: Vec<Entry> = entries.collect();
                     entries.sort_unstable_by(|left, right| left.key.cmp(&right.key));
                     self.0.push((join(path, key), entries.iter().map(|entry| entry.key.clone()).collect()));
-                    node.value = Value::Sequence(entries.into_iter().map(|entry| list_item(nested, entry)).collect());
+                    node.value = Value::Sequence(entries.into_iter().map(|entry| list_item(kind, entry)).collect());
                 }
                 _ => {}
             }
@@ -64,11 +64,12 @@ impl MapKeys {
     }
 }
 
-fn list_item(fields: Fields, Entry { key, key_location, value: mut item }: Entry) -> Node {
+fn list_item(kind: &Kind, Entry { key, key_location, value: mut item }: Entry) -> Node {
+    let name = Node { value: key.into(), location: key_location };
+    let Some(fields) = kind.nested_fields() else { return name };
     if find(fields, NAME_FIELD).is_some()
         && let Value::Mapping(mapping) = &mut item.value
     {
-        let name = Node { value: key.into(), location: key_location };
         mapping.insert(Entry { key: NAME_FIELD.to_owned(), key_location, value: name });
     }
     item

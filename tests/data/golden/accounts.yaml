@@ -788,6 +788,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -813,6 +814,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -844,6 +846,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -869,6 +872,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -900,6 +904,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -925,6 +930,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -971,6 +977,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1063,7 +1070,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "12be6922c74ecccf64037f7b2113df0b"
+        rmq.dev/config-checksum: c0af68adaa611ce7099d57d3145d2e38
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -884,6 +884,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -909,6 +910,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -939,6 +941,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -964,6 +967,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -994,6 +998,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -1019,6 +1024,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -1064,6 +1070,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1156,7 +1163,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: d885c04a5b58ea1ecb0b7bfff203f81a
+        rmq.dev/config-checksum: "8dc61daddb32ce8a4549b39d8dc8f4d4"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -642,6 +642,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -667,6 +668,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -697,6 +699,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -722,6 +725,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -752,6 +756,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -777,6 +782,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -822,6 +828,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -914,7 +921,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: "6762501ebb74461effa635284c033c65"
+        rmq.dev/config-checksum: "8039eb0dc13406329d78a5a979b2edbe"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -526,6 +526,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -544,6 +545,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
@@ -588,6 +590,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
 ---
 # Source: rmq/templates/headless-service.yaml.j2
 apiVersion: v1
@@ -667,7 +670,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: f2fd6e57276281aeec2a6a6d21addaa0
+        rmq.dev/config-checksum: "2efc51acc6f7cf928e88852f0b3927fa"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

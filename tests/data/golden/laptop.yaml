@@ -850,6 +850,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -875,6 +876,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -905,6 +907,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -930,6 +933,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -960,6 +964,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     channelExpiredTimeout=70000
     checkSyncStateSetPeriod=1000
@@ -985,6 +990,7 @@ data:
     registerBrokerTimeoutMills=3000
     registerNameServerPeriod=10000
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReplicationGuard=expected
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
@@ -1030,6 +1036,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1122,7 +1129,7 @@ spec:
         rmq.dev/mode: controller
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: e9883c5fc244f120527a9926afbc0016
+        rmq.dev/config-checksum: "75aef23512dcb3403ab2a4db0675bb26"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

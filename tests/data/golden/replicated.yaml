@@ -529,6 +529,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -547,6 +548,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -574,6 +576,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -592,6 +595,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -619,6 +623,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -637,6 +642,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -682,6 +688,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -774,7 +781,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: c7be0939b082541157da9768ca23db2d
+        rmq.dev/config-checksum: c3563dfdb6b9d5f4519a37b36d917580
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -1153,6 +1160,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -1171,6 +1179,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -1198,6 +1207,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -1216,6 +1226,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -1243,6 +1254,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -1261,6 +1273,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     slaveReadEnable=true
@@ -1306,6 +1319,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
   broker.sh: |
     exec bash /opt/rmq-agent/probe.sh "$@"
 ---
@@ -1398,7 +1412,7 @@ spec:
         rmq.dev/mode: replicated
       annotations:
         kubectl.kubernetes.io/default-container: broker
-        rmq.dev/config-checksum: d52f44082053ce3e712cb71366c5e770
+        rmq.dev/config-checksum: "08fe915fed406e773e94444ccbe12ac1"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

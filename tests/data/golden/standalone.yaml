@@ -527,6 +527,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -545,6 +546,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
@@ -588,6 +590,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
 ---
 # Source: rmq/templates/headless-service.yaml.j2
 apiVersion: v1
@@ -667,7 +670,7 @@ spec:
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: b786916ab2fd8d196c7306532fe34d8c
+        rmq.dev/config-checksum: "786ff6e1772d3926c9d42ad4d239ec3e"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
@@ -975,6 +978,7 @@ data:
     authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider
     authorizationProvider=dev.rmq.acl.DenyByDefaultProvider
     authorizationWhitelist=29,30,31
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     commitLogRecoverMaxNum=1000000
@@ -993,6 +997,7 @@ data:
     pullMessageThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
     retrieveMessageFromPopRetryTopicV1=false
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     timerEnableRetryUntilSuccess=true
@@ -1036,6 +1041,7 @@ data:
     </configuration>
   users.yml: |
     accounts:
+  consumer-groups: ""
 ---
 # Source: rmq/templates/headless-service.yaml.j2
 apiVersion: v1
@@ -1115,7 +1121,7 @@ spec:
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
       annotations:
-        rmq.dev/config-checksum: "06b63e795afbc5d7d05d9d5d1fd264be"
+        rmq.dev/config-checksum: "8d7f438b47ee07062bee4f4e5a1826a9"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -406,12 +406,14 @@ data:
     dLegerPeers=n0-rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:40911;n1-rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:40911;n2-rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:40911
     dLegerSelfId=n0
     storePathRootDir=/home/rocketmq/store
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     deleteWhen=04
     fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     transactionCheckMax=2147483647
@@ -430,12 +432,14 @@ data:
     dLegerPeers=n0-rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:40911;n1-rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:40911;n2-rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:40911
     dLegerSelfId=n1
     storePathRootDir=/home/rocketmq/store
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     deleteWhen=04
     fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     transactionCheckMax=2147483647
@@ -454,12 +458,14 @@ data:
     dLegerPeers=n0-rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:40911;n1-rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:40911;n2-rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local:40911
     dLegerSelfId=n2
     storePathRootDir=/home/rocketmq/store
+    autoCreateSubscriptionGroup=false
     autoCreateTopicEnable=false
     cleanFileForciblyEnable=false
     deleteWhen=04
     fileReservedTime=876000
     heartbeatThreadPoolNums=32
     putMessageFutureThreadPoolNums=4
+    rmqConsumerGroups=/etc/rocketmq/consumer-groups
     rmqReservedHours=72
     sendMessageThreadPoolNums=4
     transactionCheckMax=2147483647
@@ -491,6 +497,7 @@ data:
         <appender-ref ref="stdout"/>
       </root>
     </configuration>
+  consumer-groups: ""
 ---
 # Source: rmq/templates/headless-service.yaml.j2
 apiVersion: v1
@@ -847,7 +854,7 @@ spec:
         app.kubernetes.io/name: rocketmq
         rmq.dev/group: "0"
       annotations:
-        rmq.dev/config-checksum: "13e10376c04e36712b33aaaed76b9b8d"
+        rmq.dev/config-checksum: ae435312912421719460a6f951a5e2e1
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -24,7 +24,7 @@ const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 const STRESS_CASE_NAME: &str = "stress";
 
 /// The keys that `rmq` renders for its agent. No config class of RocketMQ reads them.
-const AGENT_KEYS: [&str; 2] = ["rmqReplicationGuard", "rmqReservedHours"];
+const AGENT_KEYS: [&str; 3] = ["rmqConsumerGroups", "rmqReplicationGuard", "rmqReservedHours"];
 
 /// A test case: the text of a values file and its `broker.config` settings. RocketMQ must read them back unchanged.
 struct Case {

@@ -80,6 +80,14 @@ pub(crate) const CONSUMER_GROUP: Format = Format {
     check: |text| require((1..=120).contains(&text.len()) && text.bytes().all(is_name_char)),
 };
 
+/// The name of a consumer group, or a prefix that ends with `*`.
+pub(crate) const GROUP_PATTERN: Format = Format {
+    expected: "a consumer group name or prefix",
+    help: "use at most 120 letters, digits, `-` and `_`; `*` may only come last, as in `anonymous_*`",
+    pattern: Some("^([A-Za-z0-9_-]{1,120}[*]?|[*])$"),
+    check: |text| require(text == "*" || CONSUMER_GROUP.accepts(text.strip_suffix('*').unwrap_or(text))),
+};
+
 /// The key of an entry that has no name of its own.
 pub(crate) const ENTRY_NAME: Format = Format { expected: "a name", ..USER_NAME };
 

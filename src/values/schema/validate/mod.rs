@@ -130,6 +130,8 @@ impl Validator<'_> {
             Kind::Texts(format) => {
                 self.check_items(target, |validator, target| validator.check_string_list_item(target, format));
             }
+            Kind::Names(format) if target.node.as_mapping().is_some() => self.check_name_keys(target, format),
+            Kind::Names(format) => self.check_items(target, |validator, item| validator.check_name_item(item, format)),
             Kind::TextMap { key, value } => {
                 self.check_entries(target, key, |validator, target| validator.check_string_element(target, value));
             }

@@ -7,7 +7,7 @@ use crate::values::schema::format::Format;
 use crate::values::schema::named::NAME_FIELD;
 use crate::values::schema::path::join;
 use crate::values::schema::{Fields, Kind, find};
-use crate::yaml::{Entry, Value};
+use crate::yaml::{Entry, Node, Value};
 
 impl Validator<'_> {
     pub(super) fn check_named_entries(&mut self, target: FieldValue, key_format: &Format, fields: Fields) {
@@ -24,6 +24,33 @@ impl Validator<'_> {
                 }
             }
         }
+    }
+
+    /// Validates a map whose entries have nothing but their keys.
+    pub(super) fn check_name_keys(&mut self, target: FieldValue, format: &Format) {
+        for entry in target.node.as_mapping().into_iter().flatten() {
+            let path = join(target.path, &entry.key);
+            self.check_map_key(format, entry, target.path);
+            match &entry.value.value {
+                Value::Null if entry.value.is_omitted() => self.report(ambiguous_entry_error(entry, &path)),
+                Value::Null => {}
+                Value::Mapping(settings) if settings.is_empty() => {}
+                _ => {
+                    let error = ambiguous_entry_error(entry, &path);
+                    self.report(Diagnostic { message: msg!("`{}` takes no settings", path), ..error });
+                }
+            }
+        }
+    }
+
+    /// Validates a name in a list. The lists next to it have items of the form `name: NAME`.
+    pub(super) fn check_name_item(&mut self, item: FieldValue, format: &'static Format) {
+        let Some(name) = item.node.get(NAME_FIELD).and_then(Node::as_str).filter(|name| format.accepts(name)) else {
+            return self.check_string_element(item, format);
+        };
+        let message = msg!("`{}` is {}, but {} is expected", item.path, item.node.value.type_name(), "a string");
+        let help = msg!("write only the name: `{}`", format!("- \"{name}\""));
+        self.report(item.attach_location(Diagnostic::error(code::WRONG_TYPE, message)).help(help));
     }
 
     fn check_named_entry(&mut self, fields: Fields, entry: &Entry, path: &str) {

@@ -21,7 +21,7 @@ impl Kind {
                 matches!(value, Value::String(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_))
             }
             Self::Texts(_) | Self::Rows(_) | Self::Objects(_) => matches!(value, Value::Sequence(_)),
-            Self::Named { .. } => matches!(value, Value::Sequence(_) | Value::Mapping(_)),
+            Self::Named { .. } | Self::Names(_) => matches!(value, Value::Sequence(_) | Value::Mapping(_)),
             _ => matches!(value, Value::Mapping(_)),
         }
     }
@@ -97,7 +97,7 @@ fn general_help(kind: &Kind) -> &'static str {
         Kind::Switch(_) | Kind::OptionalSwitch => "use `true` or `false`",
         Kind::Number { .. } => "use an integer",
         Kind::Amount { .. } => "use a number with an optional suffix, such as `512Mi`",
-        Kind::Texts(_) | Kind::Rows(_) | Kind::Named { .. } | Kind::Objects(_) => {
+        Kind::Texts(_) | Kind::Names(_) | Kind::Rows(_) | Kind::Named { .. } | Kind::Objects(_) => {
             "use a list: one item per line, each starting with `- `"
         }
         _ => "use a mapping: one `key: value` per line, indented below the parent key",

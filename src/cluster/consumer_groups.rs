@@ -1,0 +1,56 @@
+//! Which consumer groups are transient, and the file in which the brokers' agent receives that list.
+
+use std::collections::BTreeSet;
+
+use super::Cluster;
+
+/// RocketMQ's broker.conf key that lets any consumer create its group.
+pub(crate) const AUTO_CREATE_KEY: &str = "autoCreateSubscriptionGroup";
+
+/// The broker.conf key with the path of the file. Only the agent reads it.
+pub(crate) const GROUPS_FILE_KEY: &str = "rmqConsumerGroups";
+
+/// The key of the file in the brokers' ConfigMap.
+pub(crate) const GROUPS_FILE: &str = "consumer-groups";
+
+/// The prefix of the sample programs' groups, which the agent treats as transient without a line in the file.
+const BUILT_IN_PREFIX: &str = "rmq-sample-";
+
+/// The consumer groups that brokers create on first use, and that hold no messages.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct TransientGroups {
+    /// Names, and prefixes that end in `*`.
+    pub(crate) patterns: BTreeSet<String>,
+    /// The declared groups that a prefix matches. They are not transient.
+    pub(crate) held: BTreeSet<String>,
+}
+
+impl TransientGroups {
+    /// Returns true if the patterns match every name that `pattern` matches, whether it is held or not.
+    pub(crate) fn covers(&self, pattern: &str) -> bool {
+        let name = pattern.trim_end_matches('*');
+        let mut prefixes = (0..=name.len()).filter_map(|length| name.get(..length));
+        name.starts_with(BUILT_IN_PREFIX)
+            || self.patterns.contains(pattern)
+            || prefixes.any(|prefix| self.patterns.contains(&format!("{prefix}*")))
+    }
+
+    /// Returns the file: the lines `transient PATTERN`, and then the lines `held NAME`.
+    pub(crate) fn to_file(&self) -> String {
+        let patterns = self.patterns.iter().map(|pattern| ["transient ", pattern, "\n"]);
+        patterns.chain(self.held.iter().map(|name| ["held ", name, "\n"])).flatten().collect()
+    }
+}
+
+impl Cluster {
+    /// Returns the transient groups; `None` without the agent's cleaner, which creates and removes them.
+    pub(crate) fn transient_groups(&self) -> Option<TransientGroups> {
+        self.keeps_unconsumed().then(|| {
+            let patterns = self.values.transient_groups.iter().cloned().collect();
+            let mut groups = TransientGroups { patterns, held: BTreeSet::new() };
+            let declared = self.topics.iter().flat_map(|declared| &declared.groups).map(|group| &group.name);
+            groups.held = declared.filter(|name| groups.covers(name)).cloned().collect();
+            groups
+        })
+    }
+}
