@@ -12,13 +12,16 @@ use crate::kubelet::volumes::node_disk_path;
 use crate::manifest;
 use crate::process::wait_for;
 use crate::rocketmq::cluster::Cluster;
+use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::testbed::Testbed;
 
 /// The port of every name server.
 pub const NAME_SERVER_PORT: u16 = 9876;
 
+const CREATION_TIMEOUT: Duration = Duration::from_mins(1);
+
 /// A rendered RocketMQ cluster in its own namespace.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Release {
     pub testbed: Arc<Testbed>,
     pub namespace: String,
@@ -158,9 +161,38 @@ impl Release {
 
     /// Returns true if the brokers elect their master, which they do in controller mode and with DLedger.
     pub fn has_elections(&self) -> bool {
+        self.has_setting("enableControllerMode=true") || self.has_setting("enableDLegerCommitLog=true")
+    }
+
+    fn has_setting(&self, setting: &str) -> bool {
         let files = self.objects.iter().filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
-        let mut lines = files.filter_map(Value::as_str).flat_map(str::lines);
-        lines.any(|line| ["enableControllerMode=true", "enableDLegerCommitLog=true"].contains(&line))
+        files.filter_map(Value::as_str).flat_map(str::lines).any(|line| line == setting)
+    }
+
+    /// Creates the missing consumer groups as the administrator, unless the brokers create them on first use.
+    pub fn create_consumer_groups(&self, names: &[String]) -> Result<()> {
+        if !self.has_setting("autoCreateSubscriptionGroup=false") {
+            return Ok(());
+        }
+        self.create_missing(&names.iter().map(|name| MetadataEntry::consumer_group(name)).collect::<Vec<_>>())
+    }
+
+    /// Creates the entries that a broker group lacks. Waits for the replicas only if they can become master.
+    pub fn create_missing(&self, entries: &[MetadataEntry]) -> Result<()> {
+        let broker_groups = self.objects.iter().filter(|object| manifest::is_broker_group(object));
+        broker_groups.filter_map(|object| object["metadata"]["name"].as_str()).try_for_each(|group| {
+            self.with_admin_client(|cluster| {
+                let master = cluster.wait_for_master(group, None, CREATION_TIMEOUT)?;
+                let mut missing = entries.to_vec();
+                // On a busy machine, a request can time out.
+                missing.retain(|entry| !entry.exists_on(cluster, &master).unwrap_or(false));
+                if self.has_elections() {
+                    return create_and_await_sync(cluster, group, &missing, CREATION_TIMEOUT);
+                }
+                let create = |entry: &MetadataEntry| entry.send(cluster, &master);
+                missing.iter().try_for_each(|entry| create(entry).or_else(|_| create(entry)))
+            })
+        })
     }
 
     /// Returns the running Pod of this name.

@@ -17,6 +17,9 @@ topics:
 - {name: retried}
 - {name: lite-pull}
 - {name: request}
+# The other team's group. The topic sync also creates the groups that a rule names.
+groups:
+- {name: billing}
 acl:
   adminSecret: rocketmq-admin
   users:

@@ -55,7 +55,7 @@ impl MetadataEntry {
             "groupName": name,
             "consumeEnable": true,
             "consumeFromMinEnable": true,
-            "consumeBroadcastEnable": false,
+            "consumeBroadcastEnable": true,
             "retryQueueNums": 1,
             "retryMaxTimes": 16,
             "brokerId": 0,

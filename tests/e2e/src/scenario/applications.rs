@@ -65,6 +65,7 @@ impl<'a> Applications<'a> {
         let name_server_ips = create_name_server_services(release)?;
         topics::await_topics_created(release)?;
         faults::await_all_rollouts(release)?;
+        release.create_consumer_groups(&workload.consumer_groups())?;
 
         let ca_bundle =
             if let ClientKind::Secured { ca_bundle, .. } = java_client { Some(ca_bundle.clone()) } else { None };

@@ -143,7 +143,8 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
     let name_servers = &name_servers;
     let options =
         DriverOptions { classes: &classes, jars: &jars, name_servers, dir: &dir, name, route_refresh, credentials };
-    Ok((Driver::start(command, &options)?, host))
+    let release = release.clone();
+    Ok((Driver::start(command, &options, Box::new(move |groups| release.create_consumer_groups(groups)))?, host))
 }
 
 /// Returns the environment variable that makes a Java client use TLS and trust only these CAs.

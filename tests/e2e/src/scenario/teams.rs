@@ -27,8 +27,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "teams",
-    description: "a team is added, limited and removed, and a reverted change runs again; another team's undeclared \
-            group gets its fifo topic in order on two broker groups, also after the name servers restart",
+    description: "a team is added, limited and removed, and a reverted change runs again; a group that only another \
+            team's rule names gets its fifo topic in order on two broker groups, also after the name servers restart",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, Tool::Mixture("java-grpc")],
     run,
@@ -221,6 +221,6 @@ fn check_order_is_enforced(release: &Release) -> Result<()> {
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let store = master.snapshot().volumes.get("store").cloned().context("no store")?;
     let locks = std::fs::read_to_string(store.join("config/consumerOrderInfo.json"))?;
-    ensure!(locks.contains(&format!("{FIFO_TOPIC}@")), "the undeclared group does not consume in order: {locks}");
+    ensure!(locks.contains(&format!("{FIFO_TOPIC}@")), "the group does not consume in order: {locks}");
     Ok(())
 }

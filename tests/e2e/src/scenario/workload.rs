@@ -2,6 +2,8 @@
 
 use serde_json::json;
 
+use crate::rocketmq::history::mixture_group;
+
 /// A client library, with its default settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Client {
@@ -76,7 +78,13 @@ impl Workload {
         self.topics_of(|_| true)
     }
 
+    pub fn consumer_groups(self) -> Vec<String> {
+        self.topics().iter().map(|topic| mixture_group(topic)).collect()
+    }
+
     /// Returns the `--set-json` argument that declares the topics and the ordered consumer groups.
+    ///
+    /// The topic sync starts a JVM for each group, so the administrator creates the others.
     pub fn declaration(self) -> String {
         let mut topics = Vec::new();
         let mut groups = Vec::new();
@@ -92,7 +100,7 @@ impl Workload {
             };
             topics.push(json!({"name": name, "queues": 4, "type": topic_type}));
             if topic_type == "fifo" {
-                groups.push(json!({"name": format!("mixture-{name}"), "ordered": true}));
+                groups.push(json!({"name": mixture_group(&name), "ordered": true}));
             }
         }
         format!("topics={},groups={}", json!(topics), json!(groups))

@@ -17,7 +17,7 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::history::{History, TopicStats};
+use super::history::{History, TopicStats, mixture_group};
 use crate::deadline::Deadline;
 pub use replies::ProducerStats;
 use replies::{AcknowledgedSince, ConsumerStats, LoadRates, Status, TopicContents};
@@ -75,13 +75,17 @@ pub struct Driver {
     input: Mutex<(u64, ChildStdin)>,
     reply_channels: ReplyChannels,
     dir: PathBuf,
+    create_groups: GroupCreator,
 }
+
+/// Creates consumer groups before the driver's consumers use them.
+pub type GroupCreator = Box<dyn Fn(&[String]) -> Result<()> + Send + Sync>;
 
 /// The reply channel of each pending command, by command ID. `None` after the driver has exited.
 type ReplyChannels = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
 /// A command that was sent to the Java test client and awaits its reply.
-pub struct PendingReply<'a> {
+struct PendingReply<'a> {
     driver: &'a Driver,
     command: String,
     reply: Receiver<Value>,
@@ -91,7 +95,7 @@ impl Driver {
     /// Starts a driver and waits until it responds.
     ///
     /// `command` must run `java` in the client's container. The driver's arguments are appended to it.
-    pub fn start(mut command: Command, options: &DriverOptions) -> Result<Self> {
+    pub fn start(mut command: Command, options: &DriverOptions, create_groups: GroupCreator) -> Result<Self> {
         std::fs::create_dir_all(options.dir)?;
         std::fs::write(options.dir.join("logback.xml"), LOGBACK_CONFIG)?;
         command.args(java_arguments(options)?).stdin(Stdio::piped()).stdout(Stdio::piped());
@@ -102,7 +106,7 @@ impl Driver {
         let reply_channels: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
         let dispatcher_channels = Arc::clone(&reply_channels);
         thread::spawn(move || dispatch_replies(BufReader::new(output), &dispatcher_channels));
-        let driver = Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned() };
+        let driver = Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned(), create_groups };
         driver.run_command::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
     }
@@ -169,14 +173,31 @@ impl Driver {
 
     /// Starts a consumer in this consumer group.
     pub fn start_consuming(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
-        let start = || self.run_command(&format!("consume {topic} {group} start"), STOP_TIMEOUT);
+        self.start_consuming_as(topic, group, "start")
+    }
+
+    /// Starts a consumer with one of the behaviours of tests/e2e/java/Consumption.java.
+    pub fn start_consuming_as(&self, topic: &str, group: &str, behaviour: &str) -> Result<ConsumerStats> {
+        (self.create_groups)(&[group.to_owned()])?;
+        self.start_undeclared_consumer(topic, group, behaviour)
+    }
+
+    /// Starts a consumer without creating its group.
+    pub fn start_undeclared_consumer(&self, topic: &str, group: &str, behaviour: &str) -> Result<ConsumerStats> {
+        let start = || self.run_command(&format!("consume {topic} {group} {behaviour}"), STOP_TIMEOUT);
         // On a busy machine, loading the library can exceed the 3 s timeout of the first request, so retry once.
         start().or_else(|_| start())
     }
 
     /// Starts a consumer that hangs after its first messages.
     pub fn consume_and_hang(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
-        self.run_command(&format!("consume {topic} {group} hang"), STOP_TIMEOUT)
+        self.start_consuming_as(topic, group, "hang")
+    }
+
+    /// Starts a consumer whose client ID is the same in every driver.
+    pub fn consume_with_fixed_id(&self, topic: &str, group: &str) -> Result<()> {
+        (self.create_groups)(&[group.to_owned()])?;
+        self.run_command::<Value>(&format!("consume-fixed-id {topic} {group}"), START_TIMEOUT).map(drop)
     }
 
     /// Waits until a consumer has received `count` distinct messages.
@@ -205,6 +226,9 @@ impl Driver {
 
     /// Sends at the highest rate. The topic's name is the kind of load: `plain`, `failing` or `due`.
     pub fn run_load(&self, topic: &str, duration: Duration) -> Result<LoadRates> {
+        if topic != "plain" {
+            (self.create_groups)(&[format!("load-{topic}")])?;
+        }
         self.run_command(&format!("load {topic} {}", duration.as_secs()), duration + START_TIMEOUT)
     }
 
@@ -215,11 +239,13 @@ impl Driver {
 
     /// Adds comma-separated message types to the mixed workload, with this pause between two sends.
     pub fn start_paced_workload(&self, message_types: &str, pause: Duration) -> Result<()> {
+        (self.create_groups)(&message_types.split(',').map(mixture_group).collect::<Vec<_>>())?;
         self.run_mixture_command(&format!("start {message_types} {}", pause.as_millis()))
     }
 
     /// Records the dead letters of a topic in the mixed workload's history.
     pub fn read_dead_letters(&self, topic: &str) -> Result<()> {
+        (self.create_groups)(&[format!("{}-reader", mixture_group(topic))])?;
         self.run_mixture_command(&format!("dead-letters {topic}"))
     }
 
@@ -272,7 +298,7 @@ impl Driver {
     }
 
     /// Sends a command without waiting for its reply.
-    pub fn send_command(&self, command: &str) -> Result<PendingReply<'_>> {
+    fn send_command(&self, command: &str) -> Result<PendingReply<'_>> {
         let (sender, reply) = mpsc::channel();
         let mut input = lock(&self.input);
         let (last_id, stdin) = &mut *input;
@@ -304,7 +330,7 @@ impl Drop for Driver {
 
 impl PendingReply<'_> {
     /// Waits for the reply.
-    pub fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
+    fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
         let Self { driver, command, reply: receiver } = self;
         let reply = match receiver.recv_timeout(timeout) {
             Ok(reply) => reply,

@@ -32,6 +32,11 @@ const DELAY_MS: u64 = 5000;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
+/// Returns the consumer group with which the clients read a topic.
+pub fn mixture_group(topic: &str) -> String {
+    format!("mixture-{topic}")
+}
+
 /// The events of several clients, by topic.
 #[derive(Debug, Default)]
 pub struct History {

@@ -44,6 +44,7 @@ pub(super) fn check_every_client(installer: &Installer, kept: &Value, measured: 
     let name_servers = create_name_server_services(release)?;
     installer.apply(&[kept.clone(), staying.clone(), leaving])?;
     faults::await_all_rollouts(release)?;
+    release.create_consumer_groups(&WORKLOAD.consumer_groups())?;
     let staying_clients = start_clients(release, &name_servers, "staying")?;
     let leaving_clients = start_clients(release, &name_servers, "leaving")?;
     wait_for("messages of the user that leaves", CHANGE_TIMEOUT, || {

@@ -184,7 +184,7 @@ fn check_no_password(release: &Release, run: &StatusRun) -> Result<()> {
 fn check_faulty_consumers(status: &StatusPipeline, drivers: [&Driver; 2]) -> Result<StatusRun> {
     for (driver, topic) in drivers.into_iter().zip([TOPIC, OTHER_TOPIC]) {
         driver.start_consuming(topic, MIXED_GROUP)?;
-        driver.send_command(&format!("consume-fixed-id {TOPIC} {DUPLICATE_ID_GROUP}"))?.wait::<Value>(TIMEOUT)?;
+        driver.consume_with_fixed_id(TOPIC, DUPLICATE_ID_GROUP)?;
     }
     // RMQ808 is lag without a consumer, RMQ809 a duplicate client ID, and RMQ810 a stalled or inconsistent group.
     let run = status.run_until("RMQ808, RMQ809 and RMQ810, each for its consumer group", |run| {
