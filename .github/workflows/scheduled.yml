@@ -37,6 +37,7 @@ jobs:
         - e2e gaps-beside-stock recovery-cost status-scale
         - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
+        - prove faults launcher helm-values install kubectl-plugin
         - prove page page-applied
         - prove key-tables corefile-words corefile-mutants
         - prove parity-dist page-dist helm-plugins-dist releases

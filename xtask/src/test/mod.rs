@@ -188,9 +188,8 @@ mod tests {
         selected_step_names(&[], &scheduled).unwrap();
         let mut missing = selected_step_names(&[Suite::ProveAll], &[]).unwrap();
         missing.retain(|step| !scheduled.contains(step));
-        // The workflow runs `helm-plugins-dist` and `helm-chart-all`, which contain the first two, and runs the
-        // scenarios in shards.
-        assert_eq!(missing, ["helm-plugins", "helm-chart", "e2e-all"]);
+        // The workflow runs the scenarios in shards, and a `-all` or `-dist` step that contains each of the others.
+        assert_eq!(missing, ["parity", "mutants", "helm-plugins", "helm-chart", "clients", "e2e-all"]);
     }
 
     #[test]

@@ -18,7 +18,7 @@ use crate::testbed::Testbed;
 pub const SCENARIO: Scenario = Scenario {
     name: "fragments",
     description: "`render` and the API server agree on 150 random mistakes in tolerations, volumes, probes and the like",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[],
     run: |harness, measured| run(harness, measured, 150),
 };

@@ -17,7 +17,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "stock-node-ports",
     description: "with the default node port range, the API server rejects the Services of three-nodes.yaml as rmq predicts, \
             and accepts by-address.yaml",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[],
     run,
 };

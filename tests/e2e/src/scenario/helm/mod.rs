@@ -25,7 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "helm",
     description: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, switch \
             to an exported chart and back, and reject invalid calls",
-    tier: RunTier::Always,
+    tier: RunTier::All,
     tools: &[Tool::Helm],
     run,
 };
