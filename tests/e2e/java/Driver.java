@@ -20,12 +20,13 @@ import java.util.concurrent.Executors;
  * ID pace TOPIC PER_SECOND BYTES                  like produce, with incompressible messages at a fixed rate
  * ID produce TOPIC stop
  * ID acknowledged TOPIC SINCE_MS                  counts what was acknowledged at or after an instant
- * ID consume TOPIC GROUP start|hang|stop          reads as a push consumer, or hangs after the first messages
+ * ID consume TOPIC GROUP BEHAVIOUR|stop           starts or stops a {@link Consumption}
  * ID consume-fixed-id TOPIC GROUP                 consumes with a client ID that is the same in every driver
  * ID drain TOPIC PATIENCE_S                       reads every queue from its first to its last message
  * ID load TOPIC SECONDS                           sends at the highest rate, and reports the rates
  * ID mixture start KIND,KIND PAUSE_MS             sends messages of these kinds and reads them, until stopped
  * ID mixture dead-letters TOPIC                   reads the dead letters of the topic's consumer group
+ * ID mixture repair                               lets the consumers of the kind `failing` succeed
  * ID mixture stop                                 stops sending
  * ID mixture close                                stops reading
  * ID status
@@ -114,7 +115,11 @@ public final class Driver {
             case "drain 2":
                 return new Drain(clients, words[2], Integer.parseInt(words[3])).run();
             case "mixture 1":
-                return words[2].equals("stop") ? mixture.stop() : mixture.close();
+                return switch (words[2]) {
+                    case "repair" -> mixture.repair();
+                    case "stop" -> mixture.stop();
+                    default -> mixture.close();
+                };
             case "mixture 2":
                 return mixture.readDeadLetters(words[3]);
             case "mixture 3":
@@ -175,14 +180,14 @@ public final class Driver {
     private Map<String, Object> consume(String[] words) throws Exception {
         String topic = words[2];
         String group = words[3];
-        Consumption consumption = new Consumption(clients, topic, group, words[4].equals("hang"));
+        Consumption consumption = new Consumption(clients, topic, group);
         if (consumptions.putIfAbsent(topic + " " + group, consumption) != null) {
             throw new IllegalStateException("there is a consumer " + group + " of " + topic + " already");
         }
         try {
-            consumption.start();
+            consumption.start(words[4]);
         } catch (Exception error) {
-            consumptions.remove(topic + " " + group);
+            consumptions.remove(topic + " " + group).stop();
             throw error;
         }
         return consumption.report();

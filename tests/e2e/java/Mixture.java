@@ -35,7 +35,8 @@ import java.util.concurrent.locks.LockSupport;
  * <p>What is `retried` fails when it is read for the first time, and what is `dead-lettered` always
  * fails. What is `ordered` has four keys, each of which keeps its order. A `delayed` message has a
  * delay level. A `timer` message has a delay in milliseconds, which needs RocketMQ 5. `lite-pull`
- * is read by a lite pull consumer. A `request` is acknowledged when its reply arrives.
+ * is read by a lite pull consumer. A `request` is acknowledged when its reply arrives. What is
+ * `failing` fails until {@link #repair}. What is `switched` fails only here, not over gRPC.
  */
 final class Mixture {
     /** Five seconds. */
@@ -120,6 +121,9 @@ final class Mixture {
     private static void send(DefaultMQProducer producer, History history, long number)
             throws Exception {
         Message message = Payload.message(history.topic, Long.toString(number));
+        if (history.is("failing")) {
+            message.setBody(history.body());
+        }
         Callback callback = new Callback(history, number, System.currentTimeMillis());
         switch (history.topic.substring(history.topic.lastIndexOf('-') + 1)) {
             case "async" -> producer.send(message, callback);
@@ -213,7 +217,9 @@ final class Mixture {
                 return false;
             }
         }
-        if (consume(history, message)) {
+        if (history.is("switched")) {
+            history.rejected(number(message));
+        } else if (consume(history, message)) {
             return true;
         }
         if (history.is("dead-lettered")) {
@@ -246,6 +252,11 @@ final class Mixture {
 
     private static boolean consume(History history, MessageExt message) {
         return history.consume(number(message), message.getReconsumeTimes() == 0);
+    }
+
+    Map<String, Object> repair() {
+        History.isRepaired = true;
+        return Map.of();
     }
 
     Map<String, Object> stop() {

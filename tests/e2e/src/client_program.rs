@@ -1,6 +1,7 @@
 //! Runs the test clients that are programs of their own, such as those in tests/e2e/go.
 
 use std::fs::File;
+use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -150,6 +151,11 @@ impl ClientProgram {
     /// Returns the process that started the client's container.
     pub fn container_parent(&self) -> u32 {
         self.child.id()
+    }
+
+    /// Lets the consumers of the kind `failing` succeed.
+    pub fn repair(&mut self) -> Result<()> {
+        Ok(writeln!(self.child.stdin.as_mut().context("the client has stopped sending")?, "repair")?)
     }
 
     /// Closes the program's stdin.

@@ -74,7 +74,7 @@ func (h *history) startProducer() func(int64) {
 
 func (h *history) send(sender rocketmq.Producer, number int64) {
 	sent := time.Now()
-	message := &rocketmq.Message{Topic: h.topic, Body: make([]byte, 200)}
+	message := &rocketmq.Message{Topic: h.topic, Body: h.body()}
 	message.SetKeys(strconv.FormatInt(number, 10))
 	if h.is("ordered") {
 		message.SetMessageGroup(strconv.FormatInt(number%orderKeys, 10))

@@ -2,12 +2,13 @@
 // This file is built with either remoting.go or grpc.go. It has the rules of tests/e2e/java/history/History.java.
 //
 // Usage: mixture TOPIC,TOPIC... SERVER:PORT;... USER PASSWORD SEND_INTERVAL_MS. A topic's name ends with its kind.
-// It stops sending at the end of stdin.
+// It stops sending at the end of stdin. Any input repairs the consumers of the kind `failing`.
 package main
 
 import (
+	"bufio"
+	"crypto/rand"
 	"fmt"
-	"io"
 	"log"
 	"os"
 	"strconv"
@@ -23,7 +24,7 @@ const (
 
 var server, user, password = os.Args[2], os.Args[3], os.Args[4]
 
-var isStopped atomic.Bool
+var isStopped, isRepaired atomic.Bool
 
 // history records what happens to the messages of one topic.
 type history struct {
@@ -56,6 +57,16 @@ func (h *history) is(kind string) bool {
 	return strings.HasSuffix(h.topic, kind)
 }
 
+// body is large and incompressible for the kind `failing`.
+func (h *history) body() []byte {
+	if !h.is("failing") {
+		return make([]byte, 200)
+	}
+	body := make([]byte, 128<<10)
+	rand.Read(body)
+	return body
+}
+
 func (h *history) nextNumber() int64 {
 	h.lastNumber++
 	return h.lastNumber
@@ -81,7 +92,7 @@ func (h *history) recordSend(number int64, sent time.Time, err error) {
 
 // consume records a delivery, and returns false if the consumer must report a failure.
 func (h *history) consume(number int64, isFirstAttempt bool) bool {
-	if h.is("dead-lettered") || h.is("retried") && isFirstAttempt {
+	if h.is("dead-lettered") || h.is("retried") && isFirstAttempt || h.is("failing") && !isRepaired.Load() {
 		h.record("rejected", number, "")
 		return false
 	}
@@ -112,8 +123,9 @@ func main() {
 		// Spread the clients over the route refresh interval.
 		time.Sleep(30 * time.Second / time.Duration(len(topics)))
 	}
-	_, err := io.Copy(io.Discard, os.Stdin)
-	must(err)
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		isRepaired.Store(true)
+	}
 	isStopped.Store(true)
 	select {}
 }

@@ -52,7 +52,7 @@ func (resolver) CheckLocalTransaction(message *primitive.MessageExt) primitive.L
 }
 
 func (h *history) message(number int64) *primitive.Message {
-	message := primitive.NewMessage(h.topic, make([]byte, 200)).WithKeys([]string{strconv.FormatInt(number, 10)})
+	message := primitive.NewMessage(h.topic, h.body()).WithKeys([]string{strconv.FormatInt(number, 10)})
 	if h.is("delayed") {
 		message.WithDelayTimeLevel(delayLevel)
 	} else if h.is("timer") {

@@ -29,7 +29,8 @@ import java.util.concurrent.locks.LockSupport;
  * Sends and consumes several kinds of message over gRPC, with the library's default settings.
  *
  * <p>Arguments: TOPIC,TOPIC... PROXY:PORT USER PASSWORD SEND_INTERVAL_MS. It prints a {@link
- * History}, and stops sending at the end of stdin. It uses TLS if RMQ_CA is set.
+ * History}, and stops sending at the end of stdin. Any input repairs the consumers of the kind
+ * `failing`. It uses TLS if RMQ_CA is set.
  */
 final class GrpcMixture {
     private static final ClientServiceProvider PROVIDER = ClientServiceProvider.loadService();
@@ -59,7 +60,7 @@ final class GrpcMixture {
             new GrpcMixture(builder.build(), history).start(Long.parseLong(args[4]));
         }
         while (System.in.read() >= 0) {
-            Thread.yield();
+            History.isRepaired = true;
         }
         histories.forEach(History::stopSending);
         Thread.currentThread().join();
@@ -119,7 +120,7 @@ final class GrpcMixture {
                 PROVIDER.newMessageBuilder()
                         .setTopic(history.topic)
                         .setKeys(Long.toString(number))
-                        .setBody(new byte[200]);
+                        .setBody(history.body());
         if (history.is("ordered")) {
             message.setMessageGroup(Long.toString(number % History.ORDER_KEYS));
         } else if (history.is("timer")) {

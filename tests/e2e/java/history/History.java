@@ -1,4 +1,5 @@
 import java.io.PrintStream;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -7,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>The topic's name ends with its kind. A message's key is its number, which also decides the
  * outcome of a transaction. The Go, Python and Node.js clients have the same rules.
+ * Only the Java and Go clients have the kind `failing`.
  */
 final class History {
     static final int ORDER_KEYS = 4;
@@ -14,6 +16,9 @@ final class History {
 
     /** How long a failing consumer takes. */
     static final int FAILURE_MS = 200;
+
+    /** Until this is set, the consumers of the kind `failing` fail every message. */
+    static volatile boolean isRepaired;
 
     final String topic;
     final String group;
@@ -45,6 +50,13 @@ final class History {
 
     static boolean commits(long number) {
         return number % 10 != 1 && number % 10 != 2;
+    }
+
+    /** The kind `failing` has large messages that no client can compress. */
+    byte[] body() {
+        byte[] body = new byte[is("failing") ? 128 << 10 : 200];
+        ThreadLocalRandom.current().nextBytes(body);
+        return body;
     }
 
     long nextNumber() {
@@ -97,9 +109,16 @@ final class History {
 
     /** Records a delivery, and returns false if the consumer must report a failure. */
     boolean consume(long number, boolean isFirstAttempt) {
-        boolean fails = is("dead-lettered") || is("retried") && isFirstAttempt;
+        boolean fails =
+                is("dead-lettered")
+                        || is("retried") && isFirstAttempt
+                        || is("failing") && !isRepaired;
         record(fails ? "rejected" : "consumed", number, "");
         return !fails;
+    }
+
+    void rejected(long number) {
+        record("rejected", number, "");
     }
 
     void deadLettered(long number) {

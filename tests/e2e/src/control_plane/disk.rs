@@ -41,12 +41,13 @@ impl Disk {
         mounted.map(|()| Self { image, temporary_path, mount_point: dir.to_owned() })
     }
 
-    /// Allocates a share of the free space to a file, without writing to the image.
-    pub fn occupy(&self, percent: u64) -> Result<()> {
+    /// Allocates a share of the free space to a file, without writing to the image. Returns the file's path.
+    pub fn occupy(&self, name: &str, percent: u64) -> Result<PathBuf> {
         let disk = nix::sys::statvfs::statvfs(&self.mount_point)?;
         let bytes = disk.blocks_available() * disk.fragment_size() / 100 * percent;
-        capture_stdout(Command::new("fallocate").arg(format!("--length={bytes}")).arg(self.mount_point.join("filler")))
-            .map(drop)
+        let file = self.mount_point.join(name);
+        capture_stdout(Command::new("fallocate").arg(format!("--length={bytes}")).arg(&file))?;
+        Ok(file)
     }
 
     /// Simulates a power failure: replaces `dirs` with their content in the disk image, which lacks unflushed writes.

@@ -292,6 +292,8 @@ pub const ALL: &[&Scenario] = &[
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,
     &alerts::SCENARIO,
+    &retention::misbehaving::SCENARIO,
+    &retention::misbehaving::upgraded::SCENARIO,
     &retention::CONTROLLER,
     &retention::STANDALONE,
     &retention::REPLICATED,

@@ -106,7 +106,8 @@ impl Driver {
         let reply_channels: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
         let dispatcher_channels = Arc::clone(&reply_channels);
         thread::spawn(move || dispatch_replies(BufReader::new(output), &dispatcher_channels));
-        let driver = Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned(), create_groups };
+        let driver =
+            Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned(), create_groups };
         driver.run_command::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
     }
@@ -249,6 +250,16 @@ impl Driver {
         self.run_mixture_command(&format!("dead-letters {topic}"))
     }
 
+    /// Lets the consumers of the kind `failing` succeed.
+    pub fn repair_mixed_consumers(&self) -> Result<()> {
+        self.run_mixture_command("repair")
+    }
+
+    /// Stops the consumers of the mixed workload.
+    pub fn stop_mixed_consumers(&self) -> Result<()> {
+        self.run_mixture_command("close")
+    }
+
     /// Stops the producers of the mixed workload. Its consumers continue.
     pub fn stop_mixed_producers(&self) -> Result<()> {
         self.run_mixture_command("stop")
@@ -260,7 +271,7 @@ impl Driver {
         let mut history = History::default();
         history.follow(&self.history_file())?;
         let stats = history.await_delivery(timeout)?;
-        self.run_mixture_command("close")?;
+        self.stop_mixed_consumers()?;
         Ok(stats)
     }
 

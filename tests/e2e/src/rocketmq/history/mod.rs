@@ -207,6 +207,12 @@ impl History {
         self.numbers(topic, |message| message.consumed > 0)
     }
 
+    /// Returns how many messages of a topic a consumer has failed.
+    pub fn count_rejected(&mut self, topic: &str) -> Result<usize> {
+        self.update()?;
+        Ok(self.topics.get(topic).map_or(0, |topic| topic.messages.values().filter(|it| it.rejected > 0).count()))
+    }
+
     fn numbers(&mut self, topic: &str, filter: impl Fn(&Message) -> bool) -> Result<BTreeSet<u64>> {
         self.update()?;
         let messages = &self.topics.get(topic).with_context(|| format!("no history of {topic}"))?.messages;

@@ -37,6 +37,8 @@ pub enum RequestCode {
     UpdateTopic = 17,
     /// Lists a broker's topics.
     AllTopics = 21,
+    /// Changes keys of a broker's running configuration.
+    UpdateBrokerConfig = 25,
     /// Returns a broker's configuration as `key=value` lines.
     BrokerConfig = 26,
     /// Returns a broker's runtime statistics.

@@ -40,7 +40,15 @@ impl Disks {
 
     /// Leaves the brokers so little room that they delete each log file as soon as nothing holds it.
     pub fn crowd(&self) -> Result<()> {
-        self.0.values().try_for_each(|disk| disk.occupy(76))
+        self.0.values().try_for_each(|disk| disk.occupy("filler", 76).map(drop))
+    }
+
+    /// Fills the crowded disks to 87% while `action` runs, so that the brokers reject sends.
+    pub fn while_full(&self, action: impl FnOnce() -> Result<()>) -> Result<()> {
+        let files = self.0.values().map(|disk| disk.occupy("second-filler", 46)).collect::<Result<Vec<_>>>()?;
+        let result = action();
+        files.iter().try_for_each(std::fs::remove_file)?;
+        result
     }
 
     /// Waits until a node that was powered off has stopped, and resets its stores to what its disk has.

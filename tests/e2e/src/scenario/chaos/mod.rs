@@ -18,6 +18,7 @@ use super::applications::Applications;
 use super::controllers::elect;
 use super::gaps::log_note;
 use super::harness::{Harness, OPEN, await_groups};
+use super::retention::report::{self, Report};
 use super::traffic::{ClientKind, unix_millis};
 use super::{faults, processes};
 use crate::helm::parse_objects;
@@ -46,7 +47,7 @@ const DELIVERY_TIMEOUT: Duration = Duration::from_mins(3);
 /// After each new volume, the next of these topics gets a few messages. Their consumers run only for those.
 const IDLE_TOPICS: [&str; 2] = ["idle-a", "idle-b"];
 
-/// Before an upgrade, this topic's group loses messages to RocketMQ's own cleaner. It must hold nothing afterwards.
+/// Before an upgrade, this topic's group loses messages to RocketMQ's own cleaner. It is released when the disk is full.
 const ABANDONED_TOPIC: &str = "abandoned";
 
 /// The cleaner looks at the disk every second, and at the consumer groups every ten.
@@ -86,6 +87,8 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
     if profile.is_upgraded {
         std::thread::sleep(CLEANING_TIME);
         idle.ensure_delivered().context("the backlog from before the upgrade")?;
+        release_abandoned_group(&release, &disks).inspect_err(|_| report::log_state(&release, &[]))?;
+        await_recovery(&release, profile, &mut applications)?;
     }
     let mut injector =
         Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.forwards };
@@ -120,6 +123,21 @@ fn age<'a>(release: &'a Release, profile: &Profile) -> Result<IdleTopics<'a>> {
         idle.abandon(ABANDONED_TOPIC);
     }
     Ok(idle)
+}
+
+/// The broker must release the group only when it would reject sends, and must log that.
+fn release_abandoned_group(release: &Release, disks: &Disks) -> Result<()> {
+    let group = format!("{ABANDONED_TOPIC}-readers");
+    let early = Report::fetch(release)?.released(&group, "abandoned");
+    Assertion::NothingLost.check(early.is_none(), || format!("{group} was released while the disk had room"))?;
+    disks.while_full(|| {
+        report::await_report(release, &[], "release of the abandoned group", RECOVERY_TIMEOUT, |report| {
+            Ok(report.released(&group, "abandoned").map(drop))
+        })
+    })?;
+    let log = release.pod_logs("rocketmq-broker");
+    let is_logged = log.lines().any(|line| line.contains(&group) && line.to_lowercase().contains("release"));
+    Assertion::Commands.check(is_logged, || format!("no broker has logged the release of {group}"))
 }
 
 /// A gap in a replica's consume queue loses messages only if that replica is elected later.

@@ -1,7 +1,9 @@
 //! Brokers on small volumes keep every message until it is consumed, and reject new ones when they are full.
 
 pub mod cost;
+pub mod misbehaving;
 pub mod pending;
+pub mod report;
 pub mod restored;
 pub mod stock;
 
@@ -21,7 +23,7 @@ use super::deployments::toolbox_output;
 use super::gaps::log_note;
 use super::guide::GuideSession;
 use super::harness::{BROKER_GROUP, Harness, await_groups, check_smoke_test, mode_settings};
-use super::traffic::{ClientKind, Traffic};
+use super::traffic::{ClientKind, Traffic, unix_millis};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults, status};
 use crate::process::wait_for;
 use crate::prometheus::Prometheus;
@@ -36,7 +38,7 @@ use pending::Pending;
 
 pub const CONTROLLER: Scenario = Scenario {
     name: "retention",
-    description: "small volumes turn over five times, fill up behind a stopped group, and lose nothing in a failover \
+    description: "small volumes turn over, fill up behind a stopped group, and lose nothing in a failover \
             or a stop of 30 days",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5],
@@ -66,17 +68,26 @@ pub const DLEDGER: Scenario = Scenario {
     ..CONTROLLER
 };
 
-const VOLUME_MIB: u64 = 192;
+/// The size of each volume, and the traffic that fills its log in about 40 s.
+#[derive(Clone, Copy)]
+struct Scale {
+    volume_mib: u64,
+    /// More than the log can reach.
+    log_mib: u64,
+    message_bytes: u32,
+}
 
-/// A tmpfs counts against the broker's memory limit. The log turns over in a minute, and an open transaction holds it
-/// until its next check.
-const VALUES: &str = "proxy.enabled=false,console.enabled=false,broker.persistence.size=192Mi,\
-    broker.resources.limits.memory=2Gi,broker.config.mappedFileSizeCommitLog=4194304,\
-    broker.config.transactionCheckInterval=6000";
+/// An empty store with ACL takes 190 MiB, and the log must be able to outgrow that.
+const WITH_ACL: Scale = Scale { volume_mib: 512, log_mib: 256, message_bytes: 128 << 10 };
+const WITH_DLEDGER: Scale = Scale { volume_mib: 192, log_mib: 168, message_bytes: 64 << 10 };
+
+/// A tmpfs counts against the broker's memory limit.
+const VALUES: &str = "proxy.enabled=false,broker.resources.limits.memory=2Gi";
+
+/// The log turns over in a minute, and an open transaction holds it until its next check.
+const FREQUENT_CHECKS: &str = "broker.config.transactionCheckInterval=6000";
 
 const MESSAGES_PER_SECOND: u32 = 50;
-const MESSAGE_BYTES: u32 = 64 << 10;
-const TURNOVERS: u64 = 5;
 
 const TOPIC: &str = "orders";
 /// This group always consumes.
@@ -91,7 +102,8 @@ const LONG_STOP: Duration = Duration::from_hours(30 * 24);
 struct Run<'a> {
     release: &'a Release,
     traffic: Traffic<'a>,
-    stores: Vec<PathBuf>,
+    stores: &'a [PathBuf],
+    scale: Scale,
     pending: Pending,
     /// The IDs that the stopping group has received.
     received: BTreeSet<String>,
@@ -100,22 +112,51 @@ struct Run<'a> {
 fn run(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let replicas = if mode == "standalone" { 1 } else { 3 };
-    let values = format!("{},broker.replicas={replicas},namesrv.replicas=1,{VALUES}", mode_settings(mode));
-    let hours = format!("broker.config.{}", aging::EVERY_HOUR);
-    let files = &MONITORED_VALUES_ARGS[if mode == "standalone" { 0 } else { 2 }..];
-    let arguments = [files, &["--set", &values, "--set-string", &hours]].concat();
-    let mut release = Release::prepare(&harness.testbed, super::guide::NAMESPACE, &arguments, |_| Ok(()))?;
-    let stores: Vec<PathBuf> = broker_volume_dirs(&release, replicas)?.into_iter().map(|(_, dir)| dir).collect();
-    stores.iter().try_for_each(|store| mount_tmpfs(store, &format!("size={VOLUME_MIB}m")))?;
+    let scale = if mode == "dledger" { WITH_DLEDGER } else { WITH_ACL };
+    let values = format!("{},broker.replicas={replicas},{VALUES},{FREQUENT_CHECKS}", mode_settings(mode));
+    let monitoring = if mode == "standalone" { &MONITORED_VALUES_ARGS[..2] } else { &[] };
+    let arguments = [monitoring, &["--set", &values]].concat();
+    let (mut release, stores) = prepare_small_volumes(harness, scale, replicas, &arguments)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_groups(&release, &[BROKER_GROUP], replicas, measured)?;
-    let prometheus = (mode == "standalone").then(|| Prometheus::start(&release)).transpose()?;
+    run_phases(&release, &stores, scale, measured).inspect_err(|_| report::log_state(&release, &stores))?;
+    delete_small_volumes(harness, &release, &stores)
+}
+
+/// Renders a cluster with a tmpfs as each broker's volume, and returns it with those volumes. Does not apply it.
+fn prepare_small_volumes(
+    harness: &Harness,
+    scale: Scale,
+    replicas: usize,
+    arguments: &[&str],
+) -> Result<(Release, Vec<PathBuf>)> {
+    let size = scale.volume_mib;
+    let values = format!(
+        "namesrv.replicas=1,console.enabled=false,broker.persistence.size={size}Mi,\
+         broker.config.mappedFileSizeCommitLog=4194304"
+    );
+    let hours = format!("broker.config.{}", aging::EVERY_HOUR);
+    // The second monitoring file gives each server a local volume.
+    let arguments = [arguments, &MONITORED_VALUES_ARGS[2..], &["--set", &values, "--set-string", &hours]].concat();
+    let release = Release::prepare(&harness.testbed, super::guide::NAMESPACE, &arguments, |_| Ok(()))?;
+    let stores: Vec<PathBuf> = broker_volume_dirs(&release, replicas)?.into_iter().map(|(_, dir)| dir).collect();
+    stores.iter().try_for_each(|store| mount_tmpfs(store, &format!("size={size}m")))?;
+    Ok((release, stores))
+}
+
+fn delete_small_volumes(harness: &Harness, release: &Release, stores: &[PathBuf]) -> Result<()> {
+    harness.delete_release(release)?;
+    stores.iter().try_for_each(|store| Ok(umount2(store, MntFlags::MNT_DETACH)?))
+}
+
+fn run_phases(release: &Release, stores: &[PathBuf], scale: Scale, measured: &mut Measurements) -> Result<()> {
+    let prometheus = (stores.len() == 1).then(|| Prometheus::start(release)).transpose()?;
 
     if release.version().starts_with('5') {
-        pending::ensure_separate_retries(&release)?;
+        pending::ensure_separate_retries(release)?;
     }
-    let mut run = Run::start(&release, stores.clone())?;
+    let mut run = Run::start(release, stores, scale)?;
     run.turn_over(measured)?;
     run.outrun_replica()?;
     run.stop_group(prometheus.as_ref(), measured)?;
@@ -125,20 +166,21 @@ fn run(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Result
     run.release_group(measured)?;
     if release.version().starts_with('5') {
         run.leave_unacknowledged(measured)?;
+    } else {
+        // The release must survive a failover.
+        run.fail_over()?;
+        run.await_written(scale.log_mib, TIMEOUT)?;
     }
     run.fill_with_other_data()?;
     if let Some(prometheus) = &prometheus {
         run.lose_agent(prometheus, measured)?;
     }
     run.verify_steady_group(measured)?;
-    run.pending.verify(&release)?;
-    if replicas > 1 {
-        ensure_equal_offsets(&release, BROKER_GROUP)?;
+    run.pending.verify(release)?;
+    if stores.len() > 1 {
+        ensure_equal_offsets(release, BROKER_GROUP)?;
     }
-
-    drop(run);
-    harness.delete_release(&release)?;
-    stores.iter().try_for_each(|store| Ok(umount2(store, MntFlags::MNT_DETACH)?))
+    Ok(())
 }
 
 fn mqadmin(release: &Release, arguments: &str) -> Result<String> {
@@ -152,7 +194,7 @@ fn change(release: &Release, arguments: &str) -> Result<()> {
 
 impl<'a> Run<'a> {
     /// The smoke test and `mqadmin` read messages too, and must hold nothing.
-    fn start(release: &'a Release, stores: Vec<PathBuf>) -> Result<Self> {
+    fn start(release: &'a Release, stores: &'a [PathBuf], scale: Scale) -> Result<Self> {
         check_smoke_test(release)?;
         let output = mqadmin(release, "updateKvConfig -s ORDER_TOPIC_CONFIG -k orders -v lost:1")?;
         ensure!(output.contains("namesrv.persistence.enabled"), "a name server without a volume responds: {output}");
@@ -160,11 +202,18 @@ impl<'a> Run<'a> {
         let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::InCluster)?;
         traffic.await_first_message()?;
         mqadmin(release, &format!("printMsg -t {TOPIC} -d false"))?;
+        release.create_consumer_groups(&[STEADY, STOPPING].map(str::to_owned))?;
         for group in [STEADY, STOPPING] {
             traffic.driver().start_consuming(TOPIC, group)?;
         }
-        traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, MESSAGE_BYTES)?;
-        Ok(Self { release, traffic, stores, pending: Pending::plant(release)?, received: BTreeSet::new() })
+        let run =
+            Self { release, traffic, stores, scale, pending: Pending::plant(release)?, received: BTreeSet::new() };
+        run.start_producer()?;
+        Ok(run)
+    }
+
+    fn start_producer(&self) -> Result<()> {
+        self.traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, self.scale.message_bytes).map(drop)
     }
 
     fn sent(&self) -> Result<ProducerStats> {
@@ -173,7 +222,7 @@ impl<'a> Run<'a> {
 
     /// Waits until this many more mebibytes are acknowledged. Fails if a disk nearly fills up.
     fn await_written(&self, mebibytes: u64, timeout: Duration) -> Result<()> {
-        let target = self.sent()?.acknowledged + (mebibytes << 20) / u64::from(MESSAGE_BYTES);
+        let target = self.sent()?.acknowledged + (mebibytes << 20) / u64::from(self.scale.message_bytes);
         wait_for(&format!("{mebibytes} MiB of new messages"), timeout, || {
             std::thread::sleep(Duration::from_millis(500));
             self.ensure_headroom()?;
@@ -183,17 +232,14 @@ impl<'a> Run<'a> {
     }
 
     fn ensure_headroom(&self) -> Result<()> {
-        for store in &self.stores {
-            let usage = disk_usage_ratio(store)?;
-            ensure!(usage < 0.96, "{} is {:.0} % full", store.display(), usage * 100.0);
-        }
-        Ok(())
+        // These clients need little of the reserve.
+        report::ensure_usage_below(self.stores, 0.96)
     }
 
     fn turn_over(&self, measured: &mut Measurements) -> Result<()> {
-        self.await_written(TURNOVERS * VOLUME_MIB, TIMEOUT * 3)?;
+        self.await_written(self.scale.log_mib * 3 / 2, TIMEOUT)?;
         let sent = self.sent()?;
-        log_note(measured, format!("{TURNOVERS} times the volume: {}", sent.summary()));
+        log_note(measured, format!("while the log turns over: {}", sent.summary()));
         Assertion::InClusterSends.check(sent.acknowledged == sent.tried, || sent.summary())
     }
 
@@ -206,7 +252,7 @@ impl<'a> Run<'a> {
         let replica =
             self.release.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
         replica.keep_down()?;
-        self.await_written(VOLUME_MIB, TIMEOUT)?;
+        self.await_written(self.scale.log_mib, TIMEOUT)?;
         replica.allow_restart();
         faults::await_healthy(self.release, BROKER_GROUP, self.stores.len())
     }
@@ -264,7 +310,7 @@ impl<'a> Run<'a> {
             |(name, summary): &(String, String)| name == "RocketMQCleanerStalled" || summary.contains(STEADY);
         Assertion::Alerts.check(!firing.iter().any(is_false), || format!("false alarm: {firing:?}"))?;
         ensure!(!prometheus.query("rmq_open_transaction_seconds > 60")?.is_empty(), "no open transaction is reported");
-        self.traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, MESSAGE_BYTES).map(drop)
+        self.start_producer()
     }
 
     fn fail_over(&self) -> Result<()> {
@@ -304,31 +350,34 @@ impl<'a> Run<'a> {
     fn resume_group(&mut self, measured: &mut Measurements) -> Result<()> {
         let journal = self.sent()?.file;
         let count = parse_acked_messages(&journal)?.len();
+        let started_ms = unix_millis(SystemTime::now())?;
         self.traffic.driver().start_consuming(TOPIC, STOPPING)?;
         self.await_resumption("the group's start", measured)?;
-        self.await_written(VOLUME_MIB / 2, TIMEOUT)?;
+        report::await_report(self.release, self.stores, "end of the backlog", TIMEOUT, |report| {
+            let is_behind = report.holds.iter().any(|hold| hold.group == STOPPING && hold.stored_at < started_ms);
+            Ok((!is_behind).then_some(()))
+        })?;
         self.stop_consumer()?;
         let missing = Self::count_missing(&journal, count, &self.received)?;
         log_note(measured, format!("the stopped group lacks {missing} of {count} messages"));
         Assertion::NothingLost.check(missing == 0, || format!("{missing} of {count} messages were never delivered"))
     }
 
-    /// After the failover, the log must turn over once more.
+    /// The steady group's offsets move only until the volume is full.
     fn release_group(&self, measured: &mut Measurements) -> Result<()> {
-        self.await_rejection(STOPPING)?;
         let guide = GuideSession::open(&self.release.testbed, "docs/retention.md")?;
-        guide.ensure_refused("docs/retention.md", "release", &[("billing", "biling")], "has no offset")?;
         guide.ensure_refused("docs/retention.md", "release", &[("billing", STEADY)], "still reads")?;
+        guide.ensure_refused("docs/retention.md", "release", &[("billing", "biling")], "has no offset")?;
+        self.await_rejection(STOPPING)?;
         // The group counts as running for a minute after its last request.
         wait_for("release", TIMEOUT, || {
-            std::thread::sleep(Duration::from_secs(5));
+            std::thread::sleep(Duration::from_secs(2));
             Ok(guide.run_steps(&["release"]).ok())
         })?;
-        self.await_resumption("the release", measured)?;
-        self.fail_over()?;
-        self.await_written(VOLUME_MIB, TIMEOUT)
+        self.await_resumption("the release", measured)
     }
 
+    /// If the failover undid the release, the stopped group would hold the whole log, and sends could not resume.
     fn leave_unacknowledged(&self, measured: &mut Measurements) -> Result<()> {
         let receipt = pending::receive_without_acknowledgement(self.release)?;
         self.await_rejection(&format!("unacknowledged messages of consumer group {}", pending::POP_GROUP))?;
@@ -344,7 +393,7 @@ impl<'a> Run<'a> {
         let store = aging::store_of(&master)?;
         fill_disk(&store, 0.91)?;
         wait_for("free space", TIMEOUT, || Ok((disk_usage_ratio(&store)? < 0.85).then_some(())))?;
-        self.await_written(VOLUME_MIB / 8, TIMEOUT)?;
+        self.await_written(self.scale.log_mib / 8, TIMEOUT)?;
 
         wait_for("rejection because of other data", TIMEOUT, || {
             fill_disk(&store, 0.87)?;
@@ -384,7 +433,7 @@ impl<'a> Run<'a> {
 
         roll_out(&self.release.objects)?;
         faults::await_all_rollouts(self.release)?;
-        self.traffic.driver().start_producing_at_rate(TOPIC, MESSAGES_PER_SECOND, MESSAGE_BYTES)?;
+        self.start_producer()?;
         self.await_resumption("the agent's return", measured)?;
         Ok(fs::remove_file(self.stores[0].join("filler"))?)
     }

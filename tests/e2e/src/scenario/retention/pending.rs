@@ -10,7 +10,7 @@ use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::rocketmq::remoting::{Request, RequestCode, Response};
-use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
+use crate::rocketmq::topics::MetadataEntry;
 use crate::scenario::faults;
 use crate::scenario::harness::BROKER_GROUP;
 use crate::scenario::traffic::unix_millis;
@@ -27,7 +27,7 @@ const TRANSACTION_BODY: &str = "undecided-payment";
 const COUNT: usize = 10;
 
 /// Longer than several turnovers of the log.
-const TIMER_DELAY: Duration = Duration::from_mins(6);
+const TIMER_DELAY: Duration = Duration::from_mins(5);
 
 const INVISIBLE_MS: u64 = 3_600_000;
 
@@ -64,7 +64,7 @@ impl Pending {
     pub fn plant(release: &Release) -> Result<Self> {
         let mut entries = Vec::from([DEAD_LETTER_TOPIC, TIMER_TOPIC, POP_TOPIC].map(|it| MetadataEntry::topic(it, 1)));
         entries.extend([FAILING_GROUP, POP_GROUP].map(MetadataEntry::consumer_group));
-        release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &entries, TIMEOUT))?;
+        release.create_missing(&entries)?;
 
         let has_timers = release.version().starts_with('5');
         for number in 0..COUNT {
@@ -110,7 +110,7 @@ impl Pending {
 pub fn ensure_separate_retries(release: &Release) -> Result<()> {
     let readers = [("audit", "eu_events"), ("audit_eu", "events")];
     let entries = readers.map(|(group, topic)| [MetadataEntry::consumer_group(group), MetadataEntry::topic(topic, 1)]);
-    release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &entries.concat(), TIMEOUT))?;
+    release.create_missing(&entries.concat())?;
     for (group, topic) in readers {
         send(release, topic, "UNIQ_KEY=C0;", &format!("for-{group}."))?;
     }
@@ -124,7 +124,6 @@ pub fn ensure_separate_retries(release: &Release) -> Result<()> {
         }
         Ok(deliveries.iter().all(|count| *count > 2).then_some(()))
     })?;
-    // Without `-r true`, RocketMQ 5.5.0 creates the group again at once.
     readers.iter().try_for_each(|(group, _)| change(release, &format!("deleteSubGroup -c DefaultCluster -g {group}")))
 }
 

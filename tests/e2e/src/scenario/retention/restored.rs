@@ -9,11 +9,12 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 
 use super::pending::{self, DEAD_LETTER_TOPIC, FAILING_GROUP};
-use super::{LONG_STOP, STOPPING, TIMEOUT, TOPIC, backdate, mqadmin};
+use super::{FREQUENT_CHECKS, LONG_STOP, STOPPING, TIMEOUT, TOPIC, backdate, mqadmin, report};
 use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::rocketmq::history::mixture_group;
 use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::scenario::alerts::MONITORED_VALUES_ARGS;
 use crate::scenario::gaps::log_note;
@@ -38,6 +39,9 @@ pub const SCENARIO: Scenario = Scenario {
 const VALUES: &str = "namesrv.replicas=1,proxy.enabled=false,console.enabled=false";
 const RUNBOOKS: &str = "docs/metrics.md";
 const RUNBOOK: &str = "RocketMQTransactionOpen";
+
+/// This group reads the dead letters.
+const REPAIRING: &str = "repair";
 
 const FILLER: &str = "filler";
 const BACKLOG_COUNT: usize = 100;
@@ -70,6 +74,7 @@ fn run(harness: &Harness, mode: &str, measured: &mut Measurements) -> Result<()>
     testbed.kubelet.pods(NAMESPACE).iter().for_each(|pod| pod.set_frozen(false));
     harness.delete_release(&original)?;
 
+    let arguments = [&arguments[..], &["--set", FREQUENT_CHECKS]].concat();
     let mut release = Release::prepare(testbed, NAMESPACE, &arguments, |_| Ok(()))?;
     for (name, volume) in release.volume_directories()? {
         fs::remove_dir_all(&volume)?;
@@ -83,9 +88,7 @@ fn run(harness: &Harness, mode: &str, measured: &mut Measurements) -> Result<()>
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_groups(&release, &[BROKER_GROUP], replicas, measured)?;
-    wait_for("deletion of the first files", TIMEOUT, || Ok((aging::deleted_bytes(&release)? > 0).then_some(())))?;
-
-    verify(&release, &keys)?;
+    verify(&release, &keys).inspect_err(|_| report::log_state(&release, &[]))?;
     log_note(
         measured,
         format!("{mode}: all {} messages arrived, {:.0?} after the restore", keys.len(), release.applied.elapsed()),
@@ -98,8 +101,9 @@ fn run(harness: &Harness, mode: &str, measured: &mut Measurements) -> Result<()>
 fn plant(release: &Release) -> Result<BTreeSet<String>> {
     let topics = [TOPIC, FILLER, DEAD_LETTER_TOPIC, pending::POP_TOPIC, WORKLOADS[0], WORKLOADS[1]];
     let mut entries = Vec::from(topics.map(|topic| MetadataEntry::topic(topic, 1)));
-    entries.extend([STOPPING, FAILING_GROUP, pending::POP_GROUP].map(MetadataEntry::consumer_group));
-    release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &entries, TIMEOUT))?;
+    entries.extend([STOPPING, FAILING_GROUP, pending::POP_GROUP, REPAIRING].map(MetadataEntry::consumer_group));
+    entries.extend(WORKLOADS.map(|topic| MetadataEntry::consumer_group(&mixture_group(topic))));
+    release.create_missing(&entries)?;
 
     let send = |topic: &str, key: &str, properties: &str, body: &str| {
         let message = pending::message(topic, &format!("KEYS={key};UNIQ_KEY={key};{properties}"), body)?;
@@ -133,21 +137,23 @@ fn plant(release: &Release) -> Result<BTreeSet<String>> {
     }
     (0..3).try_for_each(|_| next_file())?;
 
-    let offset = [MetadataEntry::consumer_offset(TOPIC, STOPPING)];
-    release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &offset, TIMEOUT))?;
+    entries.push(MetadataEntry::consumer_offset(TOPIC, STOPPING));
+    release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &entries, TIMEOUT))?;
     // Brokers write their offsets and the timers' progress within this time.
-    sleep(Duration::from_secs(15));
+    let flushed = Instant::now() + Duration::from_secs(15);
     let day = (jiff::Timestamp::now() - LONG_STOP).strftime("%F").to_string();
     let status = mqadmin(release, &format!("topicStatus -t {TOPIC}"))?;
     Assertion::Coverage.check(status.contains(&day), || format!("the clock is not behind: {status}"))?;
+    sleep(flushed.saturating_duration_since(Instant::now()));
     Ok(keys)
 }
 
 fn verify(release: &Release, keys: &BTreeSet<String>) -> Result<()> {
+    wait_for("deletion of the first files", TIMEOUT, || Ok((aging::deleted_bytes(release)? > 0).then_some(())))?;
     let guide = GuideSession::open(&release.testbed, RUNBOOKS)?;
-    let group = format!("mixture-{}", WORKLOADS[1]);
+    let group = mixture_group(WORKLOADS[1]);
     let roll_back = || {
-        sleep(Duration::from_secs(5));
+        sleep(Duration::from_secs(1));
         guide.run_edited(RUNBOOKS, RUNBOOK, &[("GROUP", &group)])
     };
     wait_for("first check of the transactions", TIMEOUT, || Ok(roll_back().ok()))?;
@@ -160,7 +166,7 @@ fn verify(release: &Release, keys: &BTreeSet<String>) -> Result<()> {
     let different: Vec<_> = keys.symmetric_difference(&received).collect();
     Assertion::NothingLost.check(different.is_empty(), || format!("missing or unexpected: {different:?}"))?;
 
-    let letters = receive(&client, DEAD_LETTER_TOPIC, "repair", 1)?;
+    let letters = receive(&client, DEAD_LETTER_TOPIC, REPAIRING, 1)?;
     Assertion::NothingLost.check(letters.contains("letter"), || "the dead letter is lost".to_owned())?;
     if release.version().starts_with('5') {
         pending::await_retry(release)?;

@@ -38,6 +38,13 @@ pub fn expect_absent(release: &Release, code: &str, measured: &mut Measurements)
     await_status(release, &format!("no {code}"), is_absent, measured)
 }
 
+/// Waits until the text of `rmq status` contains all of these words.
+pub fn expect_words(release: &Release, words: &[&str], measured: &mut Measurements) -> Result<()> {
+    // A number may have a thousands separator.
+    let has_words = |run: &StatusRun| words.iter().all(|word| run.text.replace(',', "").contains(word));
+    await_status(release, &format!("the words {words:?}"), has_words, measured)
+}
+
 /// Runs `rmq status` in the toolbox Pod until `is_reached` accepts a run, and records that run in `measured`.
 /// `expected` describes the awaited state, for the error message.
 fn await_status(

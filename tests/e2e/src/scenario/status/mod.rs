@@ -27,7 +27,7 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::driver::Driver;
 use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
-pub use expect::{await_toolbox, expect_absent, expect_healthy, expect_problem};
+pub use expect::{await_toolbox, expect_absent, expect_healthy, expect_problem, expect_words};
 use pipeline::{StatusPipeline, StatusRun};
 
 pub const SCENARIO: Scenario = Scenario {

@@ -40,7 +40,7 @@ pub struct StatusRun {
     pub snapshot: String,
     pub report: StatusReport,
     /// The text report for the same snapshot.
-    text: String,
+    pub text: String,
 }
 
 /// The fields of `rmq status -o json` that the scenarios verify.
