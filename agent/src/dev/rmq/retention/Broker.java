@@ -11,16 +11,33 @@ interface Broker {
     /** Returns a copy of the consumer offsets, by {@code topic@group} and queue. */
     Map<String, Map<Integer, Long>> offsets();
 
-    /** Stores offset 0 for a queue, unless it has one. Creates the group if necessary. */
-    void startAtBeginning(String group, String topic, int queue);
+    /** Stores an offset for a queue, unless it has one. Creates the group if necessary. */
+    void startAt(String group, String topic, int queue, long offset);
+
+    /** Stores an offset, unless the stored one is higher. */
+    void advance(String group, String topic, int queue, long offset);
+
+    Set<String> groups();
 
     boolean hasGroup(String group);
+
+    /** Creates a group with the default settings, unless it exists. */
+    void createGroup(String group);
+
+    /** Deletes a group with its offsets, retries and dead letters. */
+    void removeGroup(String group);
+
+    /** Returns the topic from which a group's POP consumers get their retries. */
+    String popRetryTopic(String group, String topic);
+
+    /** Creates a topic that the group reads from its beginning, unless it exists. */
+    void createRetryTopic(String group, String topic);
 
     /** Returns the topics in a group's heartbeats, or none if this broker receives none. */
     Set<String> subscriptions(String group);
 
-    /** Returns the addresses of a group's consumers if they broadcast, or else none. */
-    Set<String> broadcastAddresses(String group);
+    /** Returns the addresses of the consumers that send heartbeats for a group. */
+    Set<String> addresses(String group);
 
     /** Skips some of the messages that a connected group's filter rejects. */
     long skipFiltered(String group, String topic, int queue, long offset);
@@ -50,6 +67,11 @@ interface Broker {
             }
         }
         return low;
+    }
+
+    /** Returns the number of stored messages from {@code offset} on. */
+    default long count(String topic, int queue, long offset) {
+        return Math.max(0, maxOffset(topic, queue) - firstStored(topic, queue, offset));
     }
 
     /** Returns the position of the first stored message from {@code offset} on, or none. */

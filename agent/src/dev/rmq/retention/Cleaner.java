@@ -1,19 +1,16 @@
 package dev.rmq.retention;
 
-import dev.rmq.agent.DurableFiles;
-import dev.rmq.agent.json.Json;
-
-import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.common.message.MessageExt;
-
 import java.io.IOException;
-import java.nio.file.Paths;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Deletes the files of a master that nothing holds, during one term as master.
@@ -23,49 +20,57 @@ import java.util.function.LongConsumer;
  * waits until the log up to its end is replicated and readable, and only then looks for holds.
  */
 final class Cleaner {
-    private static final String DELAY_TOPIC = "SCHEDULE_TOPIC_XXXX";
-
     /** After this time, a round leaves the remaining files to one with newer offsets. */
     private static final long MAX_ROUND_MS = 2000;
 
     final Readers readers;
-    final Transactions transactions;
+    final Backlogs backlogs;
     final long epoch;
 
     /** The holds of the last round, oldest first. */
     volatile List<Hold> holds = new ArrayList<>();
 
-    volatile Map<String, Long> deadLetterCounts;
+    /** By group. */
+    volatile Map<String, Long> deadLetterCounts = Collections.emptyMap();
 
-    private final BrokerController controller;
+    /** By {@code topic@group}. */
+    volatile Map<String, Long> strayCounts = Collections.emptyMap();
+
+    /** The unread messages of each holding group that has no consumer. */
+    volatile Map<String, Long> idleCounts = Collections.emptyMap();
+
     private final Broker broker;
     private final Log log;
+    private final Pending pending;
     private final Releases releases;
-    private final Backlogs backlogs;
+    private final Activity activity;
+    private final Groups groups;
+    private final Admission admission;
+    private final LongSupplier clock;
     private final DeadLetters deadLetters;
-    private final Timers timers;
+    private final Strays strays;
     private final CopyBudget budget = new CopyBudget();
     private final long broadcastsUnknownUntil;
 
-    Cleaner(
-            BrokerController controller,
-            Broker broker,
-            Log log,
-            Releases releases,
-            boolean hasTimers) {
-        this.controller = controller;
-        this.broker = broker;
+    /** The overdue POP messages before this position have their retries. */
+    private long revivedBelow;
+
+    Cleaner(Parts parts, Log log, Pending pending) {
+        broker = parts.broker;
+        releases = parts.releases;
+        activity = parts.activity;
+        groups = parts.groups;
+        admission = parts.admission;
+        clock = parts.clock;
         this.log = log;
-        this.releases = releases;
+        this.pending = pending;
         epoch = log.epoch();
-        readers = new Readers(broker, releases, Retention::now);
-        transactions = new Transactions(broker, controller);
-        backlogs = new Backlogs(broker, Retention::now);
+        readers = new Readers(broker, releases, activity, groups, clock);
+        backlogs = new Backlogs(broker, releases, activity, clock);
         deadLetters = new DeadLetters(broker);
-        deadLetterCounts = deadLetters.counts();
-        timers = hasTimers ? new Timers(broker, controller) : null;
+        strays = new Strays(broker, log, activity);
         broadcastsUnknownUntil =
-                Retention.now() + (releases.hasBroadcast ? Broadcasts.RECONNECT_MS : 0);
+                clock.getAsLong() + (releases.hasBroadcast ? Broadcasts.RECONNECT_MS : 0);
     }
 
     /**
@@ -74,56 +79,84 @@ final class Cleaner {
      * @param isMaster false once the broker stops or is demoted; its queues then read as empty
      */
     void round(List<Log.Segment> wanted, BooleanSupplier isMaster) throws IOException {
-        long limit = wanted.isEmpty() ? 0 : wanted.get(wanted.size() - 1).end;
-        boolean canCopy = budget.allows(Retention.now());
+        long end = broker.logEnd();
+        boolean isFull = admission.room.isFull(end);
+        boolean canCopy = budget.allows(clock.getAsLong());
         Map<String, Integer> topics = broker.topics();
         Map<String, Map<Integer, Long>> offsets = readers.scan(topics);
-        long half = transactions.progress();
-        Json delayed = delayProgress();
-        if (timers != null) {
-            timers.snapshot();
-        }
-        boolean awaitsBroadcasts = Retention.now() < broadcastsUnknownUntil;
-        boolean mayDelete = limit > 0 && !awaitsBroadcasts && log.settle();
+        pending.snapshot(isFull);
+        boolean awaitsBroadcasts = clock.getAsLong() < broadcastsUnknownUntil;
+        boolean mayDelete = !wanted.isEmpty() && !awaitsBroadcasts && log.settle();
 
-        List<Hold> found = backlogs.scan(offsets, topics, log.lastFileStart());
-        boolean hasBroadcast = readers.broadcasts.addHolds(found);
+        List<Hold> found = backlogs.scan(offsets, readers.elsewhere, topics, log.lastFileStart());
+        strays.scan(found, offsets);
+        List<Hold> copies = new ArrayList<>(found);
+        copies.removeIf(hold -> !canCopy || !strays.contains(hold));
+        found.removeAll(new HashSet<>(copies));
+        boolean hasBroadcast = activity.broadcasts.addHolds(found, readers::canHold);
         synchronized (releases) {
             releases.hasBroadcast = hasBroadcast || awaitsBroadcasts;
         }
-        found.add(new Hold(broker.firstPosition(Transactions.TOPIC, 0, half), Hold.TRANSACTIONAL));
-        found.add(oldestDelayed(delayed));
+        pending.addHolds(found);
         deadLetters.scan(readers, offsets, topics.keySet());
         if (!canCopy) {
             found.add(deadLetters.oldest());
         }
-        // The remaining scans read many messages, so they run only if they decide about a file.
-        if (timers != null && mayDelete && floor(found) >= wanted.get(0).end) {
-            limit = Math.min(limit, floor(found));
-            found.add(timers.oldest(limit, canCopy));
-            PopCheckpoints checkpoints = new PopCheckpoints(broker, limit);
-            timers.readCheckpoints(checkpoints);
-            found.add(checkpoints.oldest(readers::isHolding));
+        // The remaining scans read many messages, so they run only if they decide about a file,
+        // or about the reserve.
+        List<Hold> overdue = new ArrayList<>();
+        if (mayDelete && (isFull || floor(found) >= wanted.get(0).end)) {
+            long limit = Math.min(wanted.get(wanted.size() - 1).end, floor(found));
+            found.add(pending.oldestTimer(limit, canCopy));
+            PopCheckpoints checkpoints = new PopCheckpoints(broker, limit, releases.now());
+            pending.readCheckpoints(checkpoints);
+            checkpoints.sort(readers::isHolding, found, overdue);
         }
+        publish(found);
+        admission.onScanned(new Front(found, end, Math.min(floor(copies), floor(overdue))));
+        updateIdleGroups(offsets);
+
+        long deadline = clock.getAsLong() + MAX_ROUND_MS;
+        for (Log.Segment file : wanted) {
+            if (!mayDelete || file.end > floor(found) || !delete(file, overdue, isMaster)) {
+                break;
+            }
+            if (clock.getAsLong() > deadline || !budget.allows(clock.getAsLong())) {
+                break;
+            }
+        }
+        if (isFull && mayDelete && floor(found) < wanted.get(0).end && isMaster.getAsBoolean()) {
+            readers.releaseLapsed(found.get(0));
+        }
+        if (strays.move(admission.room) && isDurable(isMaster)) {
+            strays.commit();
+        }
+        deadLetterCounts = deadLetters.counts();
+        strayCounts = strays.counts();
+        releases.save();
+    }
+
+    private void publish(List<Hold> found) {
         found.removeIf(hold -> hold.position == Hold.NOTHING);
         found.sort(Comparator.comparingLong(hold -> hold.position));
         for (Hold hold : found.subList(0, Math.min(Report.MAX_ITEMS, found.size()))) {
-            MessageExt message = controller.getMessageStore().lookMessageByOffset(hold.position);
-            hold.storedAt = message == null ? 0 : message.getStoreTimestamp();
+            hold.storedAt = log.storedAt(hold.position);
         }
         holds = found;
-        transactions.update();
+    }
 
-        long deadline = Retention.now() + MAX_ROUND_MS;
-        for (Log.Segment file : wanted) {
-            if (!mayDelete || file.end > floor(found) || !delete(file, isMaster)) {
-                break;
-            }
-            if (Retention.now() > deadline || !budget.allows(Retention.now())) {
-                break;
-            }
+    private void updateIdleGroups(Map<String, Map<Integer, Long>> offsets) {
+        groups.update(readers.holding);
+        Map<String, Long> idle = new HashMap<>();
+        synchronized (releases) {
+            releases.idleSince.keySet().forEach(group -> idle.put(group, 0L));
         }
-        deadLetterCounts = deadLetters.counts();
+        idle.keySet().removeIf(group -> !readers.canHold(group));
+        for (String key : offsets.keySet()) {
+            idle.computeIfPresent(
+                    Readers.group(key), (group, count) -> count + readers.unread(key, offsets));
+        }
+        idleCounts = idle;
     }
 
     private static long floor(List<Hold> holds) {
@@ -134,41 +167,49 @@ final class Cleaner {
         return floor;
     }
 
-    private boolean delete(Log.Segment file, BooleanSupplier isMaster) throws IOException {
+    private boolean delete(Log.Segment file, List<Hold> overdue, BooleanSupplier isMaster)
+            throws IOException {
         LongConsumer copier = position -> budget.onCopied(log.copy(position));
         deadLetters.copy(file.end, copier);
-        if (timers != null) {
-            timers.copy(file.end, copier);
+        pending.copyTimers(file.end, copier);
+        strays.copy(file.end, budget::onCopied);
+        revive(overdue, file.end);
+        if (!isDurable(isMaster)) {
+            return false;
         }
+        strays.commit();
+        if (!log.delete(file)) {
+            return false;
+        }
+        budget.onDeleted(file.start, file.end, broker.logEnd(), clock.getAsLong());
+        return true;
+    }
+
+    /**
+     * Writes the retries of overdue POP messages in the order of the log. RocketMQ revives them in
+     * the order of their deadlines, so the reserve could run out before it reaches the oldest.
+     */
+    private void revive(List<Hold> overdue, long limit) {
+        for (int i = 0; i < overdue.size() && overdue.get(i).position < limit; i++) {
+            Hold hold = overdue.get(i);
+            if (hold.position >= revivedBelow) {
+                String origin = Readers.origin(hold.group, hold.topic);
+                String retries = broker.popRetryTopic(hold.group, origin);
+                broker.createRetryTopic(hold.group, retries);
+                log.copyAsRetry(hold.position, origin, retries);
+            }
+            // Several groups can wait for the same message.
+            boolean isLast = i + 1 == overdue.size() || overdue.get(i + 1).position > hold.position;
+            revivedBelow = isLast ? Math.max(revivedBelow, hold.position + 1) : revivedBelow;
+        }
+    }
+
+    /** Returns true once all copies are replicated and flushed, if this term still lasts. */
+    private boolean isDurable(BooleanSupplier isMaster) throws IOException {
         if (!log.settle()) {
             return false;
         }
         log.flush();
-        if (!isMaster.getAsBoolean() || log.epoch() != epoch || !log.delete(file)) {
-            return false;
-        }
-        budget.onDeleted(file.start, file.end, broker.logEnd(), Retention.now());
-        return true;
-    }
-
-    /** The file is the same in every version, and never ahead of the replicated messages. */
-    private Json delayProgress() throws IOException {
-        String root = controller.getMessageStoreConfig().getStorePathRootDir();
-        byte[] text = DurableFiles.read(Paths.get(root, "config", "delayOffset.json"));
-        try {
-            return Json.parse(text).get("offsetTable");
-        } catch (IllegalArgumentException beingReplaced) {
-            return Json.parse("{}");
-        }
-    }
-
-    private Hold oldestDelayed(Json progress) {
-        String levels = controller.getMessageStoreConfig().getMessageDelayLevel();
-        long oldest = Hold.NOTHING;
-        for (int level = levels.trim().split(" +").length; level > 0; level--) {
-            long offset = progress.get(String.valueOf(level)).number(0);
-            oldest = Math.min(oldest, broker.firstPosition(DELAY_TOPIC, level - 1, offset));
-        }
-        return new Hold(oldest, Hold.DELAYED);
+        return isMaster.getAsBoolean() && log.epoch() == epoch;
     }
 }

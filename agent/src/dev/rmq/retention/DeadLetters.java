@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/** The dead letters that are neither read nor discarded, and whose group exists. */
+/**
+ * The dead letters that are neither read nor discarded, and whose group exists and is not
+ * transient.
+ */
 final class DeadLetters {
     private final Broker broker;
 
@@ -31,7 +34,9 @@ final class DeadLetters {
         unread.clear();
         copied.entrySet().removeIf(topic -> topic.getValue() > broker.maxOffset(topic.getKey(), 0));
         for (String topic : topics) {
-            if (topic.startsWith(Readers.DEAD_LETTERS) && broker.hasGroup(group(topic))) {
+            if (topic.startsWith(Readers.DEAD_LETTERS)
+                    && broker.hasGroup(group(topic))
+                    && !readers.isTransient(group(topic))) {
                 long done = Math.max(readers.discardedBelow(group(topic)), copiedBelow(topic));
                 done = Math.max(done, slowest.getOrDefault(topic, 0L));
                 unread.put(topic, broker.firstStored(topic, 0, done));

@@ -26,6 +26,9 @@ final class Follower {
 
     private long masterEnd;
 
+    /** The end of the master's log in the last response. */
+    volatile long latestEnd;
+
     private long ownEnd;
     private int roundsBehind;
 
@@ -60,6 +63,7 @@ final class Follower {
         }
 
         long start = state.get("start").number(0);
+        latestEnd = state.get("end").number(0);
         boolean isStuck = disk.logEnd == ownEnd && ownEnd > 0 && ownEnd < start;
         roundsBehind = isStuck ? roundsBehind + 1 : 0;
         ownEnd = disk.logEnd;

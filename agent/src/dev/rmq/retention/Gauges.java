@@ -54,7 +54,7 @@ final class Gauges {
                 "rmq_open_transaction_seconds",
                 "Age of the oldest transaction that a check has not ended",
                 (cleaner, gauge) -> {
-                    long since = cleaner.transactions.openSince;
+                    long since = retention.transactions.openSince;
                     gauge.record(since == 0 ? 0 : (System.currentTimeMillis() - since) / 1000);
                 });
     }

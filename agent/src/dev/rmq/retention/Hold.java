@@ -25,6 +25,12 @@ final class Hold {
     /** When the message at the position was stored, or 0 if that is not known. */
     long storedAt;
 
+    /** True if the message's stored offset has not moved for a minute, or its retry is overdue. */
+    boolean isStalled;
+
+    /** How many messages lie between that offset and the last pull. */
+    long uncommitted;
+
     Hold(long position, String kind, String group, String topic) {
         this.position = position;
         this.kind = kind;

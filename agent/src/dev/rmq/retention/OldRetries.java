@@ -2,7 +2,6 @@ package dev.rmq.retention;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.BrokerConfig;
-import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -24,12 +23,12 @@ public final class OldRetries {
 
     private final BrokerController controller;
     private final Broker broker;
-    private final Log log;
+    private final LogFiles log;
 
     private OldRetries(BrokerController controller) {
         this.controller = controller;
         broker = new RocketMqBroker(controller);
-        log = new Log(controller, true);
+        log = new LogFiles(controller, true);
     }
 
     /** Starts moving, if the broker uses only the new names. They exist from RocketMQ 5.2.0. */
@@ -82,18 +81,13 @@ public final class OldRetries {
         for (String separator : Readers.RETRY_SEPARATORS) {
             String retries = Readers.RETRY + group + separator + topic;
             if (orphans.contains(retries) && exists(topic) && broker.hasGroup(group)) {
-                create(group, retries);
+                broker.createRetryTopic(group, retries);
             }
         }
     }
 
     private boolean exists(String topic) {
         return controller.getTopicConfigManager().selectTopicConfig(topic) != null;
-    }
-
-    private void create(String group, String retries) {
-        broker.startAtBeginning(group, retries, 0);
-        controller.getTopicConfigManager().updateTopicConfig(new TopicConfig(retries, 1, 1));
     }
 
     private void move(String group, String source, int queue, long from) throws IOException {
@@ -103,9 +97,7 @@ public final class OldRetries {
         if (!exists(topic)) {
             return;
         }
-        if (!exists(target)) {
-            create(group, target);
-        }
+        broker.createRetryTopic(group, target);
 
         long epoch = log.epoch();
         for (long offset = broker.firstStored(source, queue, from); offset < end; ) {
@@ -119,9 +111,7 @@ public final class OldRetries {
                 return;
             }
             log.flush();
-            controller
-                    .getConsumerOffsetManager()
-                    .commitOffset("rmq-agent", group, source, queue, offset);
+            broker.advance(group, source, queue, offset);
         }
     }
 

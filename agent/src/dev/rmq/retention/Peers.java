@@ -11,7 +11,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Asks the other broker groups for their readers, so that a topic's new queues here hold too. */
+/**
+ * Asks the other broker groups for their readers and consumer groups. A topic's new queues here
+ * then hold too, and a new broker group accepts the existing consumer groups.
+ */
 final class Peers {
     private static final int TIMEOUT_MS = 3000;
 
@@ -19,8 +22,10 @@ final class Peers {
     private final String cluster;
     private final String brokerName;
 
-    /** The last response of each group, which stays while that group has no master. */
+    /** The last responses of each group, which stay while that group has no master. */
     private final Map<String, Json> readers = new HashMap<>();
+
+    private final Map<String, Json> groups = new HashMap<>();
 
     Peers(Transport transport, String cluster, String brokerName) {
         this.transport = transport;
@@ -28,21 +33,34 @@ final class Peers {
         this.brokerName = brokerName;
     }
 
-    /** Returns the other groups' {@code topic@group} keys, or null if no name server responds. */
-    Set<String> readers(String nameServers) {
+    /** Asks every other master. Returns false if no name server responds. */
+    boolean update(String nameServers) {
         for (String server : nameServers.split(";")) {
             Request request = new Request(RequestCode.GET_BROKER_CLUSTER_INFO);
-            Json groups = transport.call(server, request, TIMEOUT_MS).json().get("brokerAddrTable");
-            if (groups.isPresent()) {
-                readers.keySet().retainAll(groups.members().keySet());
-                groups.members().forEach(this::ask);
-                Set<String> keys = new HashSet<>();
-                readers.values()
-                        .forEach(list -> list.items().forEach(key -> keys.add(key.text("@"))));
-                return keys;
+            Json table = transport.call(server, request, TIMEOUT_MS).json().get("brokerAddrTable");
+            if (table.isPresent()) {
+                readers.keySet().retainAll(table.members().keySet());
+                groups.keySet().retainAll(table.members().keySet());
+                table.members().forEach(this::ask);
+                return true;
             }
         }
-        return null;
+        return false;
+    }
+
+    /** Returns the other groups' {@code topic@group} keys. */
+    Set<String> readers() {
+        return union(readers);
+    }
+
+    Set<String> consumerGroups() {
+        return union(groups);
+    }
+
+    private static Set<String> union(Map<String, Json> responses) {
+        Set<String> names = new HashSet<>();
+        responses.values().forEach(list -> list.items().forEach(name -> names.add(name.text("@"))));
+        return names;
     }
 
     private void ask(String name, Json group) {
@@ -52,10 +70,17 @@ final class Peers {
                 || !cluster.equals(group.get("cluster").text(""))) {
             return;
         }
-        Request request = new Request(RequestCode.RETENTION).with("action", "readers");
+        if (ask(master, "readers", name, readers)) {
+            ask(master, "groups", name, groups);
+        }
+    }
+
+    private boolean ask(String master, String action, String name, Map<String, Json> responses) {
+        Request request = new Request(RequestCode.RETENTION).with("action", action);
         Response response = transport.call(master, request, TIMEOUT_MS);
         if (response.isSuccess()) {
-            readers.put(name, response.json());
+            responses.put(name, response.json());
         }
+        return response.isSuccess();
     }
 }

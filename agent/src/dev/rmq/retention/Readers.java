@@ -1,11 +1,13 @@
 package dev.rmq.retention;
 
+import dev.rmq.agent.json.Json;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,11 +31,6 @@ final class Readers {
      */
     static final long UNUSED_MS = 3_600_000;
 
-    /** A group behind a proxy counts as connected for this long after a request. */
-    private static final long SILENCE_MS = 60_000;
-
-    final Broadcasts broadcasts;
-
     /** The keys that the masters of other broker groups report. */
     volatile Set<String> elsewhere = Collections.emptySet();
 
@@ -42,28 +39,28 @@ final class Readers {
 
     private final Broker broker;
     private final Releases releases;
+    private final Activity activity;
+    private final Groups groups;
     private final LongSupplier clock;
 
-    /** The keys that requests have named since the last scan. True if one asked for messages. */
-    private final Map<String, Boolean> requests = new ConcurrentHashMap<>();
-
+    /** When each key was last used, or when nothing was known about its use. */
     private final Map<String, Long> usedAt = new HashMap<>();
-    private final Map<String, Long> groupRequestAt = new HashMap<>();
 
-    Readers(Broker broker, Releases releases, LongSupplier clock) {
+    /** The keys that a full broker releases, with the cause. */
+    private final Map<String, String> lapsed = new HashMap<>();
+
+    Readers(
+            Broker broker,
+            Releases releases,
+            Activity activity,
+            Groups groups,
+            LongSupplier clock) {
         this.broker = broker;
         this.releases = releases;
+        this.activity = activity;
+        this.groups = groups;
         this.clock = clock;
-        broadcasts = new Broadcasts(broker, clock);
-    }
-
-    /** Returns true for the groups of RocketMQ's servers, {@code mqadmin} and the Dashboard. */
-    static boolean isSystemGroup(String group) {
-        return group.startsWith("CID_RMQ_SYS_")
-                || group.startsWith("CID_ONS")
-                || (" CID_DefaultHeartBeatSyncerTopic FILTERSRV_CONSUMER SCHEDULE_CONSUMER"
-                                + " SELF_TEST_C_GROUP TOOLS_CONSUMER __MONITOR_CONSUMER ")
-                        .contains(" " + group + " ");
+        activity.forgetReads();
     }
 
     static String topic(String key) {
@@ -76,24 +73,31 @@ final class Readers {
 
     /** Returns the topic whose POP retries are in {@code topic}, or else {@code topic}. */
     static String origin(String group, String topic) {
+        if (!topic.startsWith(RETRY)) {
+            return topic;
+        }
         int length = RETRY.length() + group.length() + 1;
-        boolean isRetry = topic.startsWith(RETRY + group) && topic.length() > length;
+        boolean isRetry = topic.startsWith(group, RETRY.length()) && topic.length() > length;
         return isRetry ? topic.substring(length) : topic;
     }
 
-    void onRequest(String key, boolean isRead) {
-        requests.merge(key, isRead, Boolean::logicalOr);
+    /** Returns the stored offsets of the applications' groups. */
+    Map<String, Map<Integer, Long>> offsets() {
+        Map<String, Map<Integer, Long>> offsets = broker.offsets();
+        // Offsets of broadcast consumers behind a proxy have a third part.
+        offsets.keySet()
+                .removeIf(key -> key.split("@").length != 2 || GroupRules.isSystem(group(key)));
+        return offsets;
     }
 
     /** Returns the offsets of the keys that hold the log. A queue can lack its offset. */
     Map<String, Map<Integer, Long>> scan(Map<String, Integer> topics) {
-        Map<String, Map<Integer, Long>> offsets = broker.offsets();
-        // Offsets of broadcast consumers behind a proxy have a third part.
-        offsets.keySet().removeIf(key -> key.split("@").length != 2 || isSystemGroup(group(key)));
+        Map<String, Map<Integer, Long>> offsets = offsets();
         synchronized (releases) {
-            releases.offsets.entrySet().removeIf(release -> isObsolete(release, topics));
-            updateReleases(offsets);
-            releases.save();
+            releases.offsets.entrySet().removeIf(release -> hasEnded(release, topics, offsets));
+            releases.abandoned.entrySet().removeIf(mark -> hasEnded(mark, topics, offsets));
+            recordNewTransients(offsets);
+            findLapsed(offsets);
         }
 
         Map<String, Map<Integer, Long>> result = new HashMap<>();
@@ -112,7 +116,9 @@ final class Readers {
         holding = own;
 
         for (String key : elsewhere) {
-            if (!offsets.containsKey(key) && topics.containsKey(topic(key))) {
+            if (!offsets.containsKey(key)
+                    && topics.containsKey(topic(key))
+                    && canHold(group(key))) {
                 result.put(key, Collections.emptyMap());
             }
         }
@@ -128,48 +134,79 @@ final class Readers {
         return result;
     }
 
-    /** A topic that is created again starts at offset 0. */
-    private boolean isObsolete(Map.Entry<String, Long> release, Map<String, Integer> topics) {
-        String topic = topic(release.getKey());
-        return !topics.containsKey(topic)
-                || isDiscard(release.getKey()) && release.getValue() > broker.maxOffset(topic, 0);
+    /** A release ends when its group reads again. A topic that is created again starts at 0. */
+    private boolean hasEnded(
+            Map.Entry<String, Long> release,
+            Map<String, Integer> topics,
+            Map<String, Map<Integer, Long>> offsets) {
+        String key = release.getKey();
+        if (!topics.containsKey(topic(key))) {
+            return true;
+        }
+        if (isDiscard(key)) {
+            return release.getValue() > broker.maxOffset(topic(key), 0);
+        }
+        boolean hasAdvanced =
+                offsets.containsKey(key) && release.getValue() < sum(offsets.get(key));
+        return activity.takeRead(key) || hasAdvanced;
     }
 
-    /** Returns false if the group is deleted or released. Applies to POP retries too. */
+    boolean canHold(String group) {
+        return groups.rules.canHold(group);
+    }
+
+    boolean isTransient(String group) {
+        return groups.rules.isTransient(group);
+    }
+
+    /** Returns false if the group is deleted, transient or released. Applies to POP retries too. */
     boolean isHolding(String key) {
+        return canHold(group(key)) && isUnreleased(key);
+    }
+
+    private boolean isUnreleased(String key) {
         String group = group(key);
         synchronized (releases) {
             return broker.hasGroup(group)
-                    && !isSystemGroup(group)
                     && !releases.offsets.containsKey(origin(group, topic(key)) + "@" + group);
         }
     }
 
-    private void updateReleases(Map<String, Map<Integer, Long>> offsets) {
-        long now = clock.getAsLong();
-        for (String request : requests.keySet()) {
-            boolean isRead = Boolean.TRUE.equals(requests.remove(request));
-            String key = origin(group(request), topic(request)) + "@" + group(request);
-            usedAt.put(key, now);
-            groupRequestAt.put(group(key), now);
-            if (isRead && !isDiscard(key)) {
-                releases.offsets.remove(key);
+    private void recordNewTransients(Map<String, Map<Integer, Long>> offsets) {
+        GroupRules rules = groups.rules;
+        if (rules.text.equals(releases.rules)) {
+            return;
+        }
+        GroupRules previous = new GroupRules(releases.rules);
+        for (String key : new TreeSet<>(offsets.keySet())) {
+            String group = group(key);
+            if (rules.isTransient(group) && previous.canHold(group) && isUnreleased(key)) {
+                recordIfUnread(key, unread(key, offsets), "transient");
             }
         }
-        usedAt.keySet().retainAll(offsets.keySet());
-        groupRequestAt.values().removeIf(time -> now - time > SILENCE_MS);
+        releases.rules = rules.text;
+    }
 
+    private void recordIfUnread(String key, long messages, String cause) {
+        if (messages > 0 || !key.startsWith("%")) {
+            releases.record(group(key), topic(key), messages, cause);
+        }
+    }
+
+    private void findLapsed(Map<String, Map<Integer, Long>> offsets) {
+        usedAt.keySet().retainAll(offsets.keySet());
+        lapsed.clear();
         offsets.forEach((key, queues) -> {
             if (key.startsWith(RETRY) || isDiscard(key)) {
                 return;
             }
-            long sum = sum(queues);
-            if (releases.offsets.getOrDefault(key, sum) < sum) {
-                releases.offsets.remove(key);
+            if (releases.isUpgrade && hasLostMessages(key, queues)) {
+                releases.abandoned.put(key, sum(queues));
             }
-            if (isUnsubscribed(key, now, offsets)
-                    || releases.isUpgrade && hasLostMessages(key, queues)) {
-                releases.offsets.putIfAbsent(key, sum);
+            if (releases.abandoned.containsKey(key)) {
+                lapsed.put(key, "abandoned");
+            } else if (isUnsubscribed(key, offsets)) {
+                lapsed.put(key, "unsubscribed");
             }
         });
         releases.isUpgrade = false;
@@ -179,15 +216,23 @@ final class Readers {
         return topic(key).equals(DEAD_LETTERS + group(key));
     }
 
-    private boolean isUnsubscribed(String key, long now, Map<String, Map<Integer, Long>> offsets) {
+    private boolean isUnsubscribed(String key, Map<String, Map<Integer, Long>> offsets) {
+        long now = clock.getAsLong();
         String group = group(key);
         Set<String> subscribed = broker.subscriptions(group);
         boolean isListed = isListed(group, subscribed);
-        if (isListed ? subscribed.contains(topic(key)) : !groupRequestAt.containsKey(group)) {
-            usedAt.put(key, now);
-        }
-        long unused = now - usedAt.computeIfAbsent(key, absent -> now);
-        return isListed ? unused > UNSUBSCRIBED_MS : unused > UNUSED_MS && !isStuck(key, offsets);
+        // The subscriptions of a broadcast consumer say nothing about the group's other consumers.
+        boolean isUnused =
+                !activity.hasBroadcast(group)
+                        && (isListed
+                                ? !subscribed.contains(topic(key))
+                                : activity.hasRecentRequest(group));
+        long since = usedAt.getOrDefault(key, now);
+        since = isUnused ? Math.max(since, activity.usedAt(key)) : now;
+        usedAt.put(key, since);
+        return isListed
+                ? now - since > UNSUBSCRIBED_MS
+                : now - since > UNUSED_MS && unreadPopRetries(key, offsets) == 0;
     }
 
     /** A group behind a proxy, or one that assigns its own queues, lists no topic. */
@@ -196,17 +241,24 @@ final class Readers {
     }
 
     /** A gRPC consumer with a full cache asks for nothing, and its messages become retries. */
-    private boolean isStuck(String key, Map<String, Map<Integer, Long>> offsets) {
+    private long unreadPopRetries(String key, Map<String, Map<Integer, Long>> offsets) {
+        long count = 0;
         for (String separator : RETRY_SEPARATORS) {
             String retries = RETRY + group(key) + separator + topic(key);
-            Map<Integer, Long> queues = offsets.get(retries + "@" + group(key));
-            if (queues != null
-                    && broker.firstPosition(retries, 0, queues.getOrDefault(0, 0L))
-                            != Hold.NOTHING) {
-                return true;
-            }
+            count += unread(retries + "@" + group(key), offsets);
         }
-        return false;
+        return count;
+    }
+
+    /** Returns the number of stored messages from a key's offsets on. */
+    long unread(String key, Map<String, Map<Integer, Long>> offsets) {
+        Map<Integer, Long> queues = offsets.getOrDefault(key, Collections.emptyMap());
+        // Retries are read from their beginning.
+        long count = key.startsWith(RETRY) && queues.isEmpty() ? broker.count(topic(key), 0, 0) : 0;
+        for (Map.Entry<Integer, Long> queue : queues.entrySet()) {
+            count += broker.count(topic(key), queue.getKey(), queue.getValue());
+        }
+        return count;
     }
 
     private boolean hasLostMessages(String key, Map<Integer, Long> queues) {
@@ -231,56 +283,73 @@ final class Readers {
     boolean isReading(String group, String topic) {
         String key = origin(group, topic) + "@" + group;
         Set<String> subscribed = broker.subscriptions(group);
-        if (isListed(group, subscribed)) {
-            return subscribed.contains(topic(key));
-        }
-        synchronized (releases) {
-            return requests.containsKey(key)
-                    || groupRequestAt.containsKey(group)
-                            && usedAt.containsKey(key)
-                            && clock.getAsLong() - usedAt.get(key) < SILENCE_MS;
-        }
+        boolean isListed = isListed(group, subscribed) && !activity.hasBroadcast(group);
+        return isListed ? subscribed.contains(topic(key)) : activity.isUsed(key);
     }
 
-    /**
-     * Releases a group until it asks for the topic's messages again, or discards its dead letters.
-     * Returns false if this broker does not know the group as a reader of the topic.
-     */
-    boolean release(String group, String topic) {
-        String key = origin(group, topic) + "@" + group;
-        Map<Integer, Long> queues = broker.offsets().get(key);
-        boolean isOwnTopic = isDiscard(key) || topic.equals(RETRY + group);
-        if (!broker.topics().containsKey(topic(key)) || queues == null && !isOwnTopic) {
+    /** Releases the lapsed keys behind a hold. Returns false if it has none. */
+    boolean releaseLapsed(Hold hold) {
+        String group = hold.group;
+        String key = origin(group, hold.topic) + "@" + group;
+        Set<String> keys = new TreeSet<>(Collections.singleton(key));
+        if (hold.topic.equals(RETRY + group)) {
+            keys = new TreeSet<>(holding);
+            keys.removeIf(other -> !group(other).equals(group));
+        }
+        if (keys.isEmpty() || !lapsed.keySet().containsAll(keys) || !isHolding(key)) {
             return false;
         }
-        synchronized (releases) {
-            requests.remove(key);
-            releases.offsets.put(key, isOwnTopic ? broker.maxOffset(topic, 0) : sum(queues));
-            releases.save();
-        }
+        Map<String, Map<Integer, Long>> offsets = offsets();
+        keys.forEach(each -> release(each, offsets, lapsed.get(each)));
         return true;
     }
 
     /**
-     * Releases all topics of a deleted group. Its offsets usually stay, and RocketMQ creates the
-     * group again whenever it looks it up, in 5.5.0 even during the deletion.
+     * Releases a key that has offsets, with its retries, until its messages are requested again.
+     */
+    Json release(String key, Map<String, Map<Integer, Long>> offsets, String cause) {
+        String group = group(key);
+        synchronized (releases) {
+            activity.takeRead(key);
+            releases.abandoned.remove(key);
+            releases.offsets.put(key, sum(offsets.get(key)));
+            long messages = unread(key, offsets) + unreadPopRetries(key, offsets);
+            boolean isLast = true;
+            for (String other : holding) {
+                isLast &= !group(other).equals(group) || !isHolding(other);
+            }
+            messages += isLast ? unread(RETRY + group + "@" + group, offsets) : 0;
+            return releases.record(group, topic(key), messages, cause);
+        }
+    }
+
+    /**
+     * Releases all topics of a group that is about to be deleted. Its offsets usually stay, and
+     * with {@code autoCreateSubscriptionGroup}, RocketMQ creates it again whenever it looks it up.
      */
     void onDeleted(String group) {
         Map<String, Integer> topics = broker.topics();
-        Set<String> keys = new HashSet<>(holding);
-        keys.addAll(broker.offsets().keySet());
+        Map<String, Map<Integer, Long>> offsets = offsets();
+        Set<String> keys = new TreeSet<>(offsets.keySet());
         keys.add(RETRY + group + "@" + group);
         keys.add(DEAD_LETTERS + group + "@" + group);
+        keys.removeIf(key -> !group(key).equals(group) || !topics.containsKey(topic(key)));
         synchronized (releases) {
             for (String key : keys) {
-                if (group(key).equals(group) && topics.containsKey(topic(key))) {
-                    long sum = 0;
-                    for (int queue = 0; queue < topics.get(topic(key)); queue++) {
-                        sum += broker.maxOffset(topic(key), queue);
-                    }
-                    requests.remove(key);
-                    releases.offsets.put(key, sum);
+                if (isDiscard(key) && canHold(group) && broker.hasGroup(group)) {
+                    recordIfUnread(
+                            key, broker.count(topic(key), 0, discardedBelow(group)), "deleted");
+                } else if (isHolding(key)) {
+                    recordIfUnread(key, unread(key, offsets), "deleted");
                 }
+            }
+            for (String key : keys) {
+                long sum = 0;
+                for (int queue = 0; queue < topics.get(topic(key)); queue++) {
+                    sum += broker.maxOffset(topic(key), queue);
+                }
+                activity.takeRead(key);
+                releases.offsets.put(key, sum);
             }
             releases.save();
         }

@@ -36,13 +36,17 @@ final class Reflection {
         }
     }
 
-    static Object field(Class<?> owner, Object target, String name) {
+    /** Reads a field that {@code type} declares or inherits. */
+    static Object field(Class<?> type, Object target, String name) {
         try {
-            Field field = owner.getDeclaredField(name);
+            Field field = type.getDeclaredField(name);
             field.setAccessible(true);
             return field.get(target);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            if (type.getSuperclass() == null) {
+                throw new IllegalStateException(e);
+            }
+            return field(type.getSuperclass(), target, name);
         }
     }
 }

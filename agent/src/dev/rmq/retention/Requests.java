@@ -9,6 +9,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -43,6 +44,9 @@ final class Requests implements NettyRequestProcessor {
             case "release":
                 body = onRelease(cleaner, fields);
                 break;
+            case "groups":
+                body = retention.parts.broker.groups();
+                break;
             default:
                 body = cleaner.readers.holding;
         }
@@ -54,7 +58,7 @@ final class Requests implements NettyRequestProcessor {
 
     private Object onReport(Map<String, String> fields) {
         Disk disk =
-                new Disk(
+                retention.disk.ofReplica(
                         Long.parseLong(fields.get("used")),
                         Math.max(1, Long.parseLong(fields.get("size"))),
                         Long.parseLong(fields.get("start")),
@@ -63,9 +67,9 @@ final class Requests implements NettyRequestProcessor {
         retention.replicas.onReport(fields.get("replica"), disk, hash, Retention.now());
 
         Map<String, Object> state = new HashMap<>();
-        state.put("start", retention.broker.logStart());
-        state.put("end", retention.broker.logEnd());
-        String releases = retention.releases.save();
+        state.put("start", retention.parts.broker.logStart());
+        state.put("end", retention.parts.broker.logEnd());
+        String releases = retention.parts.releases.save();
         if (!hash.equals(String.valueOf(releases.hashCode()))) {
             state.put("releases", Json.parse(releases));
         }
@@ -77,13 +81,15 @@ final class Requests implements NettyRequestProcessor {
         String group = fields.get("group");
         String topic = fields.get("topic");
         if (Transactions.TOPIC.equals(topic)) {
-            result.put("isKnown", cleaner.transactions.release(group));
-        } else if (group != null && cleaner.readers.isReading(group, topic)) {
-            result.put("isReading", true);
+            Json release = retention.transactions.release(group);
+            result.put("released", release == null ? null : Collections.singleton(release));
         } else if (group != null) {
-            result.put("isKnown", cleaner.readers.release(group, topic));
+            ReleaseCommand command = new ReleaseCommand(retention.parts, cleaner, group, topic);
+            result.put("released", command.released);
+            result.put("reading", command.reading);
+            result.put("isUnchanged", command.isUnchanged);
         }
-        String hash = String.valueOf(retention.releases.save().hashCode());
+        String hash = String.valueOf(retention.parts.releases.save().hashCode());
         result.put("isCopied", retention.replicas.haveReleases(hash, Retention.now()));
         return result;
     }

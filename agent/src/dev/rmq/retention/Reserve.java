@@ -1,47 +1,209 @@
 package dev.rmq.retention;
 
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.PutMessageResult;
-import org.apache.rocketmq.store.RunningFlags;
+import org.apache.rocketmq.store.PutMessageStatus;
 import org.apache.rocketmq.store.hook.PutMessageHook;
 
-/** Lets the POP consumers of RocketMQ 5, which write to the log, empty a full broker. */
-final class Reserve implements PutMessageHook {
-    /** How long the verdict of the last check counts, in case its thread has stopped. */
-    private static final long VALID_MS = 5000;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
-    private final BrokerController broker;
+/**
+ * Applies {@link Admission} to the writes that a broker makes itself. Its background services wait
+ * for room, because some of them would drop a message after a failed write.
+ */
+final class Reserve {
+    private static final long POLL_NANOS = 100_000_000;
+
+    private final Retention retention;
+    private final BrokerController controller;
+    private final Admission admission;
+    private final boolean isVersion5;
     private final boolean mergesByConfig;
-    private volatile long usableUntil = Long.MIN_VALUE;
 
-    Reserve(BrokerController broker) {
-        this.broker = broker;
-        mergesByConfig = broker.getBrokerConfig().isEnablePopBufferMerge();
-        broker.getMessageStore().getPutMessageHookList().add(0, this);
+    /** The next offset of each delay level. */
+    private final Map<?, ?> delayOffsets;
+
+    /** Since when each thread has been waiting for room, in Unix milliseconds. */
+    private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
+
+    Reserve(Retention retention, boolean isVersion5) {
+        this.retention = retention;
+        this.isVersion5 = isVersion5;
+        controller = retention.controller;
+        admission = retention.parts.admission;
+        mergesByConfig = isVersion5 && controller.getBrokerConfig().isEnablePopBufferMerge();
+        Object schedule = PendingMessages.schedule(controller, isVersion5);
+        delayOffsets = (Map<?, ?>) Reflection.field(schedule.getClass(), schedule, "offsetTable");
     }
 
-    void update(boolean isRejecting, Disk disk) {
-        boolean isUsable = isRejecting && disk.percent() < Disk.LAST_PERCENT;
-        usableUntil = isUsable ? Retention.now() + VALID_MS : Long.MIN_VALUE;
-        // A checkpoint and its acknowledgement can be larger than their message. In the buffer,
-        // they
-        // cancel each other, and the group's offset waits for that.
-        broker.getBrokerConfig().setEnablePopBufferMerge(mergesByConfig || isRejecting);
-    }
-
-    @Override
-    public String hookName() {
-        return "rmqReserve";
-    }
-
-    /** RocketMQ sets this flag every ten seconds while the disk is more than 90 % full. */
-    @Override
-    public PutMessageResult executeBeforePutMessage(MessageExt message) {
-        RunningFlags flags = broker.getMessageStore().getRunningFlags();
-        if (!flags.isWriteable() && Retention.now() < usableUntil) {
-            flags.getAndMakeDiskOK();
+    void install() {
+        if (isVersion5) {
+            new Hook().install();
+            return;
         }
-        return null;
+        // RocketMQ 4 has no hooks, and no timers or POP consumers either.
+        MessageStore store = controller.getMessageStore();
+        InvocationHandler handler =
+                (proxy, method, arguments) -> {
+                    PutMessageResult refusal = beforeWrite((MessageExt) arguments[0]);
+                    if (refusal == null) {
+                        return method.invoke(store, arguments);
+                    }
+                    boolean isAsync = method.getReturnType() == CompletableFuture.class;
+                    return isAsync ? CompletableFuture.completedFuture(refusal) : refusal;
+                };
+        Class<?> type = MessageStore.class;
+        Reflection.call(
+                PendingMessages.schedule(controller, false),
+                "setWriteMessageStore",
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private final class Hook implements PutMessageHook {
+        /** After the agent's hooks, which repeat a refused write, and before RocketMQ's. */
+        void install() {
+            List<PutMessageHook> hooks = controller.getMessageStore().getPutMessageHookList();
+            int index = 0;
+            while (hooks.get(index).hookName().startsWith("rmq")) {
+                index++;
+            }
+            hooks.add(index, this);
+        }
+
+        @Override
+        public String hookName() {
+            return "rmqReserve";
+        }
+
+        @Override
+        public PutMessageResult executeBeforePutMessage(MessageExt message) {
+            return beforeWrite(message);
+        }
+    }
+
+    void update(boolean isRejecting) {
+        if (isVersion5) {
+            // A checkpoint and its acknowledgement can be larger than their message. In the buffer,
+            // they cancel each other, and the group's offset waits for that.
+            controller.getBrokerConfig().setEnablePopBufferMerge(mergesByConfig || isRejecting);
+        }
+        // The transaction check of RocketMQ 4 writes past this class.
+        boolean needsCheck = !isVersion5 && admission.isKindAtFront(Hold.TRANSACTIONAL);
+        if (admission.admitsNewMessage() || needsCheck && admission.admitsOwnWrite(true, 0)) {
+            retention.log.allowWrites();
+        }
+    }
+
+    /** Returns when the first of the waiting writes began to wait, or 0. */
+    long waitingSince() {
+        return waiting.values().stream().min(Long::compare).orElse(0L);
+    }
+
+    /** Returns null if the message may be written. */
+    private PutMessageResult beforeWrite(MessageExt message) {
+        if (!admission.isPaced() || !retention.isMaster()) {
+            return null;
+        }
+        String thread = Thread.currentThread().getName();
+        String topic = message.getTopic();
+        if (thread.startsWith("PopReviveService_") && topic.startsWith(Readers.RETRY)) {
+            String group = message.getProperty("ORIGIN_GROUP");
+            if (group != null) {
+                admission.pacer.onFailure(Readers.origin(group, topic) + "@" + group);
+            }
+        }
+        int size = message.getBody() == null ? 0 : message.getBody().length;
+        if (admission.admitsOwnWrite(false, size) || isAdmitted(message, thread, size)) {
+            retention.log.allowWrites();
+            return null;
+        }
+        return new PutMessageResult(PutMessageStatus.SERVICE_NOT_AVAILABLE, null);
+    }
+
+    private boolean isAdmitted(MessageExt message, String thread, int size) {
+        if (thread.startsWith("ScheduleMessage")) {
+            long position = delayedPosition(message);
+            return await(() -> admission.isAtFront(position), size);
+        }
+        if (thread.contains("TimerDequeue") || thread.contains("TimerEnqueue")) {
+            return await(() -> admission.isKindAtFront(Hold.TIMER), size);
+        }
+        if (thread.startsWith("TransactionalMessageCheck")) {
+            return await(() -> admission.isKindAtFront(Hold.TRANSACTIONAL), size);
+        }
+        if (thread.startsWith("PopReviveService_")) {
+            // The cleaner writes the retries that hold the oldest file.
+            return await(() -> false, size);
+        }
+        if (thread.startsWith("PopBufferMergeService")) {
+            return await(() -> true, size);
+        }
+        if (thread.startsWith("AckMessageThread_") && "ck".equals(message.getTags())) {
+            return admission.admitsRenewal();
+        }
+        // SendGate has decided about the messages and retries of clients. The checkpoints and
+        // acknowledgements of POP consumers are limited by their deliveries.
+        boolean isNeeded =
+                thread.startsWith("SendMessageThread_")
+                        || thread.startsWith("rmq-cleaner")
+                        || thread.startsWith("rmq-retries-")
+                        || message.getTopic().startsWith("rmq_sys_REVIVE_LOG_")
+                        || message.getTopic().equals("RMQ_SYS_TRANS_OP_HALF_TOPIC")
+                        || admission.isKindAtFront(Hold.TRANSACTIONAL);
+        return admission.admitsOwnWrite(isNeeded, size);
+    }
+
+    /** Returns false if the broker stops, or is demoted, before the write fits. */
+    private boolean await(BooleanSupplier advancesOldestHold, int size) {
+        try {
+            while (!admission.admitsOwnWrite(advancesOldestHold.getAsBoolean(), size)) {
+                if (!retention.isMaster() || Thread.currentThread().isInterrupted()) {
+                    return false;
+                }
+                waiting.putIfAbsent(Thread.currentThread(), System.currentTimeMillis());
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+            return true;
+        } finally {
+            waiting.remove(Thread.currentThread());
+        }
+    }
+
+    /** Returns the position of a due message, which is the next one of its delay level. */
+    private long delayedPosition(MessageExt due) {
+        Broker broker = retention.parts.broker;
+        long[] heads = new long[PendingMessages.delayLevels(controller)];
+        for (int queue = 0; queue < heads.length; queue++) {
+            Long offset = (Long) delayOffsets.get(queue + 1);
+            heads[queue] =
+                    broker.firstPosition(
+                            PendingMessages.DELAY_TOPIC, queue, offset == null ? 0 : offset);
+        }
+        Arrays.sort(heads);
+        String id = MessageConst.PROPERTY_UNIQ_CLIENT_MESSAGE_ID_KEYIDX;
+        for (int i = 0; i < heads.length && heads[i] != Hold.NOTHING; i++) {
+            MessageExt head = controller.getMessageStore().lookMessageByOffset(heads[i]);
+            if (head != null
+                    && head.getBornTimestamp() == due.getBornTimestamp()
+                    && head.getReconsumeTimes() == due.getReconsumeTimes()
+                    && due.getTopic().equals(head.getProperty(MessageConst.PROPERTY_REAL_TOPIC))
+                    && Objects.equals(head.getProperty(id), due.getProperty(id))) {
+                return heads[i];
+            }
+        }
+        // It could be the oldest hold, which must never wait.
+        return 0;
     }
 }

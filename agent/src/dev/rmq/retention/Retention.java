@@ -10,6 +10,9 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -31,8 +34,8 @@ public final class Retention {
 
     static final String POD = String.valueOf(System.getenv("POD_NAME"));
 
-    /** The {@code fileReservedTime} with which RocketMQ's cleaner deletes nothing. */
-    private static final int NEVER_HOURS = 876_000;
+    /** The broker.conf key for the path of the {@link GroupRules}. */
+    private static final String RULES_KEY = "rmqConsumerGroups";
 
     /** These keys move pending messages to stores that this part does not read. */
     private static final String[] OTHER_STORE_KEYS = {
@@ -41,31 +44,28 @@ public final class Retention {
 
     private static final long ROUND_MS = 1000;
 
+    private static final long RULES_MS = 5000;
+
     /** The time between two scans while no file is to be deleted. */
     private static final long IDLE_SCAN_MS = 10_000;
 
     /** A scan is followed by this multiple of its CPU time, which limits it to 4 % of a core. */
     private static final int REST_FACTOR = 24;
 
-    /** The highest {@code diskMaxUsedSpaceRatio} that leaves room before sends are rejected. */
-    private static final int MAX_CLEAN_PERCENT = 80;
-
-    /** From here on, a master also deletes what a lagging replica has yet to copy. */
-    private static final int URGENT_PERCENT = 83;
-
-    /** A small disk gets room for this many rounds of traffic, even below its usual limit. */
-    private static final int LEAD_ROUNDS = 20;
-
     private static final int MAX_FILES = 1000;
 
     final BrokerController controller;
-    final Broker broker;
-    final Releases releases;
+    final Parts parts;
+    final LogFiles log;
     final Replicas replicas = new Replicas();
-    final SendGate gate;
+    final Reserve reserve;
+    final Report report;
 
     /** Null on a replica. */
     volatile Cleaner cleaner;
+
+    /** Those of the last term as master. */
+    volatile Transactions transactions;
 
     volatile Disk disk;
 
@@ -78,16 +78,14 @@ public final class Retention {
     private final MessageStoreConfig config;
     private final Properties settings;
     private final boolean isVersion5;
-    private final Log log;
     private final Follower follower;
     private final Peers peers;
-    private final Reserve reserve;
-    private final Activity activity = new Activity();
     private volatile boolean isStopping;
     private volatile Set<String> readersElsewhere;
     private long scannedAt;
     private long restUntil;
     private volatile long bytesPerRound;
+    private long watchedEnd;
     private boolean isReplicationPaused;
 
     private Retention(BrokerController controller, Properties settings, boolean isVersion5)
@@ -96,18 +94,17 @@ public final class Retention {
         this.settings = settings;
         this.isVersion5 = isVersion5;
         config = controller.getMessageStoreConfig();
-        broker = new RocketMqBroker(controller);
-        log = new Log(controller, isVersion5);
-        releases =
-                new Releases(
-                        Paths.get(config.getStorePathRootDir(), "rmq-releases"), log.isEmpty());
-        gate = new SendGate(controller, isVersion5);
-        reserve = isVersion5 ? new Reserve(controller) : null;
+        log = new LogFiles(controller, isVersion5);
+        Path state = Paths.get(config.getStorePathRootDir(), "rmq-releases");
+        Releases releases = new Releases(state, log.isEmpty(), System::currentTimeMillis);
+        parts = new Parts(new RocketMqBroker(controller), releases, Retention::now);
+        reserve = new Reserve(this, isVersion5);
+        report = new Report(this, settings);
         Client client = Client.forPod();
         String name = controller.getBrokerConfig().getBrokerName();
         follower = new Follower(client, log, releases, name);
         peers = new Peers(client, controller.getBrokerConfig().getBrokerClusterName(), name);
-        disk = Disk.measure(log.directory(), broker);
+        disk = log.measure(parts.broker);
     }
 
     /** Installs this part in a broker that has loaded its store, if broker.conf asks for it. */
@@ -125,22 +122,31 @@ public final class Retention {
         return Reflection.call(Reflection.call(controller, "getConfiguration"), "getAllConfigs");
     }
 
-    private void start() {
-        keepStockCleanerOff();
+    private void start() throws IOException {
+        StockCleaner.turnOff(config, settings);
+        log.configureRaft();
         log.discountDowntime();
+        readRules();
+        // This adds the report's key. Later, that could break a concurrent listing of the config.
+        watchDisk();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> isStopping = true));
-        controller.registerServerRPCHook(activity);
+
+        Processors processors = new Processors(controller, isVersion5);
+        new SendGate(this, processors).install();
+        new ConsumerGate(this, processors).install(isVersion5);
+        processors.add(StockCleaner::onUpdate, RequestCode.UPDATE_BROKER_CONFIG);
+        reserve.install();
         controller
                 .getRemotingServer()
                 .registerProcessor(
                         RequestCode.RETENTION,
                         new Requests(this),
                         Executors.newSingleThreadExecutor(Client::daemon));
-        Report report = new Report(this, settings);
 
         repeat("rmq-cleaner", ROUND_MS, this::clean);
         repeat("rmq-readers", IDLE_SCAN_MS, this::askPeers);
-        repeat("rmq-disk", ROUND_MS, () -> watchDisk(report));
+        repeat("rmq-disk", ROUND_MS, this::watchDiskAndReplication);
+        repeat("rmq-groups", RULES_MS, this::readRules);
         log("the broker keeps messages until they are consumed");
         try {
             Gauges.export(this);
@@ -150,18 +156,15 @@ public final class Retention {
         }
     }
 
-    /** {@code broker.configSecret} and {@code mqadmin} can override the rendered keys. */
-    private void keepStockCleanerOff() {
-        if (config.getFileReservedTime() != NEVER_HOURS || config.isCleanFileForciblyEnable()) {
-            if (config.getFileReservedTime() != NEVER_HOURS) {
-                settings.setProperty(HOURS_KEY, String.valueOf(config.getFileReservedTime()));
-            }
-            settings.setProperty("fileReservedTime", String.valueOf(NEVER_HOURS));
-            settings.setProperty("cleanFileForciblyEnable", "false");
-            config.setFileReservedTime(NEVER_HOURS);
-            config.setCleanFileForciblyEnable(false);
-            log.reloadConfig();
+    /** The kubelet replaces the file when the values change. */
+    private Void readRules() throws IOException {
+        String path = settings.getProperty(RULES_KEY);
+        if (path != null && Files.exists(Paths.get(path.trim()))) {
+            byte[] text = Files.readAllBytes(Paths.get(path.trim()));
+            parts.groups.rules = new GroupRules(new String(text, StandardCharsets.UTF_8));
         }
+        parts.activity.forgetOld();
+        return null;
     }
 
     static void repeat(String name, long pauseMs, Callable<?> task) {
@@ -198,14 +201,14 @@ public final class Retention {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    private boolean isMaster() {
+    boolean isMaster() {
         return config.getBrokerRole() != BrokerRole.SLAVE && !isStopping;
     }
 
     private Void askPeers() {
-        Set<String> keys = peers.readers(controller.getBrokerConfig().getNamesrvAddr());
-        if (keys != null) {
-            readersElsewhere = keys;
+        if (peers.update(controller.getBrokerConfig().getNamesrvAddr())) {
+            parts.groups.onPeers(peers.consumerGroups());
+            readersElsewhere = peers.readers();
         }
         return null;
     }
@@ -225,13 +228,13 @@ public final class Retention {
 
     private boolean cleanAsReplica() throws IOException {
         cleaner = null;
-        activity.readers = null;
+        parts.admission.onScanned(null);
         if (isStopping) {
             return false;
         }
-        Disk own = Disk.measure(log.directory(), broker);
+        Disk own = log.measure(parts.broker);
         String master = controller.getSlaveSynchronize().getMasterAddr();
-        follower.round(master, own, own.excess(URGENT_PERCENT, 0) > 0, () -> !isMaster());
+        follower.round(master, own, own.used > own.urgent(), () -> !isMaster());
         // Only the controllers prove that the master's log continues this one.
         if (follower.isLeftBehind() && log.hasEpochs && !isMaster()) {
             new ObsoleteStore(config).discard();
@@ -249,19 +252,16 @@ public final class Retention {
             throw new IllegalStateException("no name server has responded yet");
         }
         if (cleaner == null || cleaner.epoch != log.epoch()) {
-            Cleaner started =
-                    new Cleaner(
-                            controller,
-                            broker,
-                            log,
-                            releases,
-                            isVersion5 && config.isTimerWheelEnable());
-            activity.readers = started.readers;
+            PendingMessages pending =
+                    new PendingMessages(controller, parts.broker, parts.releases, isVersion5);
+            transactions = pending.transactions;
+            parts.admission.onScanned(null);
             scannedAt = now() - IDLE_SCAN_MS;
-            cleaner = started;
+            cleaner = new Cleaner(parts, log, pending);
         }
         List<Log.Segment> wanted = wanted();
-        if (now() < restUntil || wanted.isEmpty() && now() - scannedAt < IDLE_SCAN_MS) {
+        boolean isIdle = wanted.isEmpty() && !parts.admission.isPaced();
+        if (now() < restUntil || isIdle && now() - scannedAt < IDLE_SCAN_MS) {
             return false;
         }
 
@@ -273,6 +273,7 @@ public final class Retention {
             scannedAt = now();
             long rest = Math.min(REST_FACTOR * (cpuMillis() - cpuBefore), 2 * IDLE_SCAN_MS);
             restUntil = scannedAt + rest - ROUND_MS;
+            measure();
         }
         return true;
     }
@@ -284,12 +285,8 @@ public final class Retention {
 
     /** Returns the files that have expired, or whose space any broker of the group needs. */
     private List<Log.Segment> wanted() {
-        Disk own = Disk.measure(log.directory(), broker);
-        Map<String, Disk> disks = replicas.disks(now());
-        disks.put(POD, own);
-        int percent = Math.min(config.getDiskMaxUsedSpaceRatio(), MAX_CLEAN_PERCENT);
-        long missing = replicas.firstMissing(own.logStart, now());
-
+        Room room = measure();
+        long missing = replicas.firstMissing(parts.broker.logStart(), now());
         long hours = Long.parseLong(settings.getProperty(HOURS_KEY).trim());
         boolean isDue = UtilAll.isItTimeToDo(config.getDeleteWhen());
         long expiry = isDue ? System.currentTimeMillis() - TimeUnit.HOURS.toMillis(hours) : 0;
@@ -297,41 +294,39 @@ public final class Retention {
                 MAX_FILES,
                 file -> {
                     boolean isReplicated = file.end <= missing;
-                    long lead = (isReplicated ? LEAD_ROUNDS : LEAD_ROUNDS / 4) * bytesPerRound;
-                    for (Disk member : disks.values()) {
-                        if (member.excess(isReplicated ? percent : URGENT_PERCENT, file.start) > 0
-                                || member.excess(Disk.FULL_PERCENT, file.start) + lead > 0) {
-                            return true;
-                        }
-                    }
-                    return isReplicated && file.file.lastModified() < expiry;
+                    return room.needs(file, config.getDiskMaxUsedSpaceRatio(), isReplicated)
+                            || isReplicated && file.modifiedAt < expiry;
                 });
     }
 
-    /** Runs in a thread of its own, so that a slow or stuck scan cannot delay it. */
-    private Void watchDisk(Report report) {
-        keepStockCleanerOff();
-        long previousEnd = disk.logEnd;
-        disk = Disk.measure(log.directory(), broker);
+    private synchronized Room measure() {
+        disk = log.measure(parts.broker);
+        Map<String, Disk> disks = replicas.disks(now());
+        disks.put(POD, disk);
+        Room room = new Room(POD, disks, bytesPerRound);
+        parts.admission.onMeasured(room);
+        return room;
+    }
+
+    private void watchDisk() {
+        long end = parts.broker.logEnd();
         // The first files of a new replica are no traffic.
-        long written = isMaster() ? disk.logEnd - previousEnd : 0;
+        long written = isMaster() && watchedEnd > 0 ? end - watchedEnd : 0;
+        watchedEnd = end;
         bytesPerRound = Math.max(written, bytesPerRound - bytesPerRound / 10 - 1);
-        String reason = rejection(POD, disk);
-        for (Map.Entry<String, Disk> replica : replicas.disks(now()).entrySet()) {
-            // Other data on one replica's disk must not stop the group.
-            if (reason.isEmpty() && !replica.getValue().isMostlyOtherData()) {
-                reason = rejection(replica.getKey(), replica.getValue());
-            }
-        }
-        gate.update(isMaster() ? reason : "");
-        if (reserve != null) {
-            reserve.update(!gate.reason.isEmpty(), disk);
-        }
+        measure();
+        boolean isRejecting = isMaster() && !parts.admission.admitsNewMessage();
+        reserve.update(isRejecting);
+        report.publish(isRejecting);
+    }
+
+    /** Runs in a thread of its own, so that a slow or stuck scan cannot delay it. */
+    private Void watchDiskAndReplication() {
+        watchDisk();
         pauseReplication(
                 config.getBrokerRole() == BrokerRole.SLAVE
                         && !isStopping
-                        && disk.percent() >= Disk.LAST_PERCENT);
-        report.publish();
+                        && disk.mustPauseReplication(follower.latestEnd));
         return null;
     }
 
@@ -346,30 +341,5 @@ public final class Retention {
             log.writeLock.unlock();
         }
         isReplicationPaused = shouldPause;
-    }
-
-    private String rejection(String pod, Disk member) {
-        if (member.percent() < Disk.FULL_PERCENT) {
-            return "";
-        }
-        Cleaner current = cleaner;
-        Hold oldest = current == null || current.holds.isEmpty() ? null : current.holds.get(0);
-        String cause;
-        if (member.isMostlyOtherData()) {
-            cause = "mostly with other data than messages. Free space, or expand the volume.";
-        } else if (!failure.isEmpty()) {
-            cause = "and no file can be deleted: " + failure + ".";
-        } else if (oldest != null && oldest.position < log.lastFileStart()) {
-            cause = "and holds " + oldest + ".";
-        } else {
-            cause = "with messages that are about to be deleted.";
-        }
-        return "The disk of "
-                + pod
-                + " is "
-                + member.percent()
-                + "% full, "
-                + cause
-                + " Run `rmq status` for the next step.";
     }
 }

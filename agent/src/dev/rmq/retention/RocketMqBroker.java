@@ -6,7 +6,9 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.broker.filter.ConsumerFilterManager;
 import org.apache.rocketmq.broker.filter.ExpressionMessageFilter;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
 import org.apache.rocketmq.remoting.common.RemotingHelper;
 import org.apache.rocketmq.store.GetMessageResult;
 import org.apache.rocketmq.store.GetMessageStatus;
@@ -50,16 +52,72 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
-    public void startAtBeginning(String group, String topic, int queue) {
-        Reflection.call(broker.getSubscriptionGroupManager(), "findSubscriptionGroupConfig", group);
+    public void startAt(String group, String topic, int queue, long offset) {
+        createGroup(group);
         if (broker.getConsumerOffsetManager().queryOffset(group, topic, queue) < 0) {
-            broker.getConsumerOffsetManager().commitOffset("rmq-agent", group, topic, queue, 0);
+            advance(group, topic, queue, offset);
         }
+    }
+
+    @Override
+    public void advance(String group, String topic, int queue, long offset) {
+        ConsumerOffsetManager offsets = broker.getConsumerOffsetManager();
+        if (offsets.queryOffset(group, topic, queue) < offset) {
+            offsets.commitOffset("rmq-agent", group, topic, queue, offset);
+        }
+    }
+
+    @Override
+    public Set<String> groups() {
+        return new HashSet<>(
+                broker.getSubscriptionGroupManager().getSubscriptionGroupTable().keySet());
     }
 
     @Override
     public boolean hasGroup(String group) {
         return broker.getSubscriptionGroupManager().getSubscriptionGroupTable().containsKey(group);
+    }
+
+    @Override
+    public synchronized void createGroup(String group) {
+        if (!hasGroup(group)) {
+            Object manager = broker.getSubscriptionGroupManager();
+            String update = "updateSubscriptionGroupConfig";
+            Class<?> type = Reflection.method(manager.getClass(), update, 1).getParameterTypes()[0];
+            Object config = Reflection.create(type);
+            Reflection.call(config, "setGroupName", group);
+            Reflection.call(manager, update, config);
+        }
+    }
+
+    /** RocketMQ's cleaner of consume queues removes the queues, once their messages are deleted. */
+    @Override
+    public void removeGroup(String group) {
+        for (String topic : topics().keySet()) {
+            if (topic.equals(Readers.RETRY + group)
+                    || topic.equals(Readers.DEAD_LETTERS + group)
+                    || topic.startsWith(Readers.RETRY + group + "+")) {
+                broker.getTopicConfigManager().deleteTopicConfig(topic);
+            }
+        }
+        broker.getConsumerOffsetManager().removeOffset(group);
+        broker.getSubscriptionGroupManager().deleteSubscriptionGroupConfig(group);
+    }
+
+    @Override
+    public String popRetryTopic(String group, String topic) {
+        String isUnique = Retention.settings(broker).getProperty("enableRetryTopicV2");
+        return Readers.RETRY + group + (Boolean.parseBoolean(isUnique) ? "+" : "_") + topic;
+    }
+
+    @Override
+    public void createRetryTopic(String group, String topic) {
+        if (broker.getTopicConfigManager().selectTopicConfig(topic) == null) {
+            startAt(group, topic, 0, 0);
+            int permission = PermName.PERM_READ | PermName.PERM_WRITE;
+            broker.getTopicConfigManager()
+                    .updateTopicConfig(new TopicConfig(topic, 1, 1, permission));
+        }
     }
 
     @Override
@@ -69,11 +127,10 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
-    public Set<String> broadcastAddresses(String group) {
+    public Set<String> addresses(String group) {
         Set<String> addresses = new HashSet<>();
         ConsumerGroupInfo info = broker.getConsumerManager().getConsumerGroupInfo(group);
-        Object model = info == null ? null : Reflection.call(info, "getMessageModel");
-        if (String.valueOf(model).equals("BROADCASTING")) {
+        if (info != null) {
             for (Channel channel : info.getAllChannel()) {
                 addresses.add(RemotingHelper.parseChannelRemoteAddr(channel));
             }

@@ -80,25 +80,7 @@ final class Timers {
                     }
                     return position < Math.min(limit, oldest[0]);
                 });
-        for (int queue = 0; queue < revived.length; queue++) {
-            long position = broker.firstPosition(reviveTopic, queue, revived[queue] + 1);
-            if (position < oldest[0] && hasCheckpoint(queue, limit)) {
-                oldest[0] = position;
-            }
-        }
         return new Hold(oldest[0], Hold.TIMER);
-    }
-
-    /** The revival's offset stays at the last checkpoint, before its acknowledgements. */
-    private boolean hasCheckpoint(int queue, long limit) {
-        long offset = broker.firstStored(reviveTopic, queue, revived[queue] + 1);
-        for (long position;
-                (position = broker.firstPosition(reviveTopic, queue, offset++)) < limit; ) {
-            if (PopAckConstants.CK_TAG.equals(read(position).getTags())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Passes each pending timer before {@code limit} to {@code copier}, once. */
@@ -147,7 +129,7 @@ final class Timers {
     }
 
     private MessageExt read(long position) {
-        return Log.read(store, position);
+        return LogFiles.read(store, position);
     }
 
     /** Visits the pending entries for {@code topic}, or for all topics if it is null. */

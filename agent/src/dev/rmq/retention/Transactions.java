@@ -1,5 +1,7 @@
 package dev.rmq.retention;
 
+import dev.rmq.agent.json.Json;
+
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -23,11 +25,13 @@ final class Transactions {
 
     private final Broker broker;
     private final BrokerController controller;
+    private final Releases releases;
 
     /** The time before which a producer group's transactions are to be rolled back. */
     private final Map<String, Long> released = new ConcurrentHashMap<>();
 
-    Transactions(Broker broker, BrokerController controller) {
+    Transactions(Broker broker, BrokerController controller, Releases releases) {
+        this.releases = releases;
         this.broker = broker;
         this.controller = controller;
     }
@@ -37,16 +41,18 @@ final class Transactions {
         return controller.getConsumerOffsetManager().queryOffset(READER, TOPIC, 0);
     }
 
-    /** Rolls back a producer group's old transactions. Returns false if it has none. */
-    boolean release(String group) {
+    /** Rolls back a producer group's old transactions. Returns the release, or null for none. */
+    Json release(String group) {
         long before = System.currentTimeMillis() - OLD_MS;
         released.put(group, before);
-        return rollBack(group, before);
+        long count = rollBack(group, before);
+        return count == 0 ? null : releases.record(group, TOPIC, count, Releases.BY_COMMAND);
     }
 
     /** A check can copy a transaction while it is rolled back, so a release is repeated. */
     void update() {
-        released.entrySet().removeIf(release -> !rollBack(release.getKey(), release.getValue()));
+        released.entrySet()
+                .removeIf(release -> rollBack(release.getKey(), release.getValue()) == 0);
 
         // A check keeps the order, so the oldest transaction is among the first.
         long since = 0;
@@ -61,8 +67,8 @@ final class Transactions {
         openSince = since;
     }
 
-    private boolean rollBack(String group, long before) {
-        boolean isFound = false;
+    private long rollBack(String group, long before) {
+        long count = 0;
         long offset = broker.firstStored(TOPIC, 0, progress());
         for (long end = broker.maxOffset(TOPIC, 0); offset < end; offset++) {
             MessageExt message = read(offset);
@@ -70,14 +76,14 @@ final class Transactions {
                     && message.getBornTimestamp() < before
                     && isChecked(message)) {
                 controller.getTransactionalMessageService().deletePrepareMessage(message);
-                isFound = true;
+                count++;
             }
         }
-        return isFound;
+        return count;
     }
 
     private MessageExt read(long offset) {
-        return Log.read(controller.getMessageStore(), broker.position(TOPIC, 0, offset));
+        return LogFiles.read(controller.getMessageStore(), broker.position(TOPIC, 0, offset));
     }
 
     private static boolean isChecked(MessageExt message) {

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A broker whose messages each take one position. Its queues learn of no deletion. */
-final class FakeBroker implements Broker {
+/** A broker whose queues learn of no deletion. */
+class FakeBroker implements Broker {
     final Map<String, Integer> topics = new TreeMap<>();
     final Map<String, Map<Integer, Long>> offsets = new TreeMap<>();
     final Set<String> groups = new HashSet<>();
     final Map<String, Set<String>> subscriptions = new HashMap<>();
-    final Map<String, Set<String>> broadcasts = new HashMap<>();
+    final Map<String, Set<String>> addresses = new HashMap<>();
 
     /** These groups want only the messages at positions that are multiples of seven. */
     final Set<String> filtering = new HashSet<>();
@@ -30,9 +30,19 @@ final class FakeBroker implements Broker {
     }
 
     long append(String topic, int queue) {
+        return append(topic, queue, 1);
+    }
+
+    long append(String topic, int queue, int size) {
         topics.putIfAbsent(topic, 1);
         queue(topic, queue).add(end);
-        return end++;
+        end += size;
+        return end - size;
+    }
+
+    long offset(String group, String topic, int queue) {
+        return offsets.getOrDefault(topic + "@" + group, Collections.emptyMap())
+                .getOrDefault(queue, -1L);
     }
 
     void commit(String group, String topic, int queue, long offset) {
@@ -57,8 +67,42 @@ final class FakeBroker implements Broker {
     }
 
     @Override
-    public void startAtBeginning(String group, String topic, int queue) {
-        commit(group, topic, queue, 0);
+    public void startAt(String group, String topic, int queue, long offset) {
+        if (offset(group, topic, queue) < 0) {
+            commit(group, topic, queue, offset);
+        }
+    }
+
+    @Override
+    public void advance(String group, String topic, int queue, long offset) {
+        commit(group, topic, queue, Math.max(offset, offset(group, topic, queue)));
+    }
+
+    @Override
+    public Set<String> groups() {
+        return new HashSet<>(groups);
+    }
+
+    @Override
+    public void createGroup(String group) {
+        groups.add(group);
+    }
+
+    @Override
+    public void removeGroup(String group) {
+        groups.remove(group);
+        offsets.keySet().removeIf(key -> Readers.group(key).equals(group));
+    }
+
+    @Override
+    public String popRetryTopic(String group, String topic) {
+        return Readers.RETRY + group + "+" + topic;
+    }
+
+    @Override
+    public void createRetryTopic(String group, String topic) {
+        topics.putIfAbsent(topic, 1);
+        startAt(group, topic, 0, 0);
     }
 
     @Override
@@ -72,8 +116,8 @@ final class FakeBroker implements Broker {
     }
 
     @Override
-    public Set<String> broadcastAddresses(String group) {
-        return broadcasts.getOrDefault(group, Collections.emptySet());
+    public Set<String> addresses(String group) {
+        return addresses.getOrDefault(group, Collections.emptySet());
     }
 
     @Override

@@ -6,6 +6,8 @@ import static org.junit.Assert.assertTrue;
 
 import com.alibaba.fastjson.JSON;
 
+import dev.rmq.agent.json.Json;
+
 import org.apache.rocketmq.store.pop.AckMsg;
 import org.apache.rocketmq.store.pop.BatchAckMsg;
 import org.apache.rocketmq.store.pop.PopCheckPoint;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Compares the holds with a list of the messages that each group still has to read. */
 public class HoldsTest {
@@ -38,6 +42,8 @@ public class HoldsTest {
     private FakeBroker broker;
     private Path file;
     private Releases releases;
+    private Parts parts;
+    private Activity activity;
     private Readers readers;
     private Backlogs backlogs;
     private long now;
@@ -50,16 +56,44 @@ public class HoldsTest {
     }
 
     private void restart(boolean isNewStore) throws IOException {
-        releases = new Releases(file, isNewStore);
-        readers = new Readers(broker, releases, () -> now);
-        backlogs = new Backlogs(broker, () -> now);
+        releases = new Releases(file, isNewStore, () -> now);
+        parts = new Parts(broker, releases, () -> now);
+        activity = parts.activity;
+        readers = new Readers(broker, releases, activity, parts.groups, () -> now);
+        backlogs = new Backlogs(broker, releases, activity, () -> now);
+    }
+
+    private List<Hold> holds() {
+        Map<String, Integer> topics = broker.topics();
+        activity.forgetOld();
+        List<Hold> holds =
+                backlogs.scan(readers.scan(topics), readers.elsewhere, topics, broker.end);
+        activity.broadcasts.addHolds(holds, readers::canHold);
+        holds.sort(Comparator.comparingLong(hold -> hold.position));
+        releases.save();
+        return holds;
     }
 
     private long floor() {
-        Map<String, Integer> topics = broker.topics();
-        List<Hold> holds = backlogs.scan(readers.scan(topics), topics, broker.end);
-        readers.broadcasts.addHolds(holds);
-        return holds.stream().mapToLong(hold -> hold.position).min().orElse(Hold.NOTHING);
+        List<Hold> holds = holds();
+        return holds.isEmpty() ? Hold.NOTHING : holds.get(0).position;
+    }
+
+    /** Returns the floor of a broker that is about to reject messages. */
+    private long floorWhenFullAfter(long millis) {
+        now += millis;
+        holds().stream().limit(1).forEach(readers::releaseLapsed);
+        return floor();
+    }
+
+    private void release(String key) {
+        readers.release(key, readers.offsets(), Releases.BY_COMMAND);
+        releases.save();
+    }
+
+    private String lastRelease() {
+        Json last = releases.events().get(releases.events().size() - 1);
+        return last.get("cause").text("") + " " + last.get("messages");
     }
 
     @Test
@@ -81,6 +115,7 @@ public class HoldsTest {
         History(Random random) {
             this.random = random;
             broker.filtering.add("filtering");
+            broker.addresses.put("filtering", Collections.singleton("a:1"));
             for (String topic : TOPICS) {
                 broker.topics.put(topic, 1);
             }
@@ -98,8 +133,9 @@ public class HoldsTest {
                 } else if (action < 88) {
                     broker.topics.merge(topic, 1, Integer::sum);
                 } else if (action < 91) {
-                    assertEquals(
-                            unread.containsKey(topic + "@" + group), readers.release(group, topic));
+                    if (readers.offsets().containsKey(topic + "@" + group)) {
+                        release(topic + "@" + group);
+                    }
                     released.add(topic + "@" + group);
                 } else if (action < 93) {
                     broker.groups.remove(group);
@@ -146,7 +182,7 @@ public class HoldsTest {
                     }
                 }
             }
-            readers.onRequest(key, true);
+            activity.onPop(topic, group, false);
             // It reads its other topics too, so none of them is unused.
             broker.subscriptions.put(group, new HashSet<>(Arrays.asList(TOPICS)));
             released.remove(key);
@@ -175,18 +211,21 @@ public class HoldsTest {
         broker.start = 2;
         broker.commit("abandoned", "orders", 0, 1);
         broker.commit("stopped", "orders", 0, 4);
-        assertEquals("a new master can have older offsets", 2, floor());
+        assertEquals("a new master can have older offsets", 2, floorWhenFullAfter(0));
 
         Files.write(file, new byte[0]);
         restart(false);
-        assertEquals(2, floor());
+        assertEquals(2, floorWhenFullAfter(0));
 
         Files.delete(file);
         restart(false);
-        assertEquals(4, floor());
+        assertEquals("there is still room", 2, floor());
+        restart(false);
+        assertEquals(4, floorWhenFullAfter(0));
+        assertEquals("abandoned 4", lastRelease());
         restart(false);
         assertEquals(4, floor());
-        readers.onRequest("orders@abandoned", true);
+        activity.onPop("orders", "abandoned", false);
         assertEquals(2, floor());
     }
 
@@ -194,11 +233,13 @@ public class HoldsTest {
     public void aConnectedGroupReleasesATopicThatItsHeartbeatsOmit() {
         broker.commit("billing", "orders", 0, broker.append("orders", 0));
         broker.subscriptions.put("billing", Collections.singleton("%RETRY%billing"));
-        assertEquals("it assigns its own queues", 0, floorAfter(2 * Readers.UNUSED_MS));
+        assertEquals("it assigns its own queues", 0, floorWhenFullAfter(2 * Readers.UNUSED_MS));
 
         broker.subscriptions.put("billing", Collections.singleton("invoices"));
-        assertEquals(0, floorAfter(Readers.UNSUBSCRIBED_MS / 2));
-        assertEquals(Hold.NOTHING, floorAfter(Readers.UNSUBSCRIBED_MS));
+        assertEquals(0, floorWhenFullAfter(Readers.UNSUBSCRIBED_MS / 2));
+        assertEquals("there is still room", 0, floorAfter(Readers.UNSUBSCRIBED_MS));
+        assertEquals(Hold.NOTHING, floorWhenFullAfter(0));
+        assertEquals("unsubscribed 1", lastRelease());
         broker.subscriptions.clear();
         assertEquals(Hold.NOTHING, floorAfter(1));
     }
@@ -209,11 +250,12 @@ public class HoldsTest {
         broker.commit("billing", "%RETRY%billing_orders", 0, 0);
         broker.append("%RETRY%billing_orders", 0);
         floor();
-        readers.onRequest("invoices@billing", true);
-        assertEquals(0, floorAfter(Readers.UNUSED_MS + 1));
+        now += Readers.UNUSED_MS;
+        activity.onPop("invoices", "billing", false);
+        assertEquals(0, floorWhenFullAfter(1));
 
         broker.commit("billing", "%RETRY%billing_orders", 0, 1);
-        assertEquals(Hold.NOTHING, floorAfter(1));
+        assertEquals(Hold.NOTHING, floorWhenFullAfter(1));
     }
 
     @Test
@@ -227,7 +269,7 @@ public class HoldsTest {
         assertFalse(readers.isReading("billing", "%DLQ%billing"));
         broker.subscriptions.clear();
 
-        readers.onRequest("orders@billing", true);
+        activity.onPop("orders", "billing", false);
         assertTrue(readers.isReading("billing", "orders"));
         floorAfter(1);
         assertTrue(readers.isReading("billing", "orders"));
@@ -247,13 +289,14 @@ public class HoldsTest {
         broker.append("%RETRY%billing", 0);
         broker.commit("billing", "orders", 0, 0);
         broker.commit("billing", "%RETRY%billing+orders", 0, 0);
-        readers.onRequest("orders@billing", true);
+        activity.onPop("orders", "billing", false);
         assertEquals(position, floor());
 
         readers.onDeleted("billing");
         restart(false);
+        assertEquals("deleted 1", lastRelease());
         assertEquals(Hold.NOTHING, floor());
-        readers.onRequest("orders@billing", true);
+        activity.onPop("orders", "billing", false);
         assertEquals(position, floor());
     }
 
@@ -266,7 +309,8 @@ public class HoldsTest {
         broker.commit("billing", "orders", 0, broker.append("orders", 0));
         broker.commit("billing", "%RETRY%billing_orders", 0, 0);
         broker.append("%RETRY%billing_orders", 0);
-        assertTrue(readers.release("billing", "orders"));
+        release("orders@billing");
+        assertEquals("command 2", lastRelease());
         assertEquals(Hold.NOTHING, floor());
     }
 
@@ -286,15 +330,132 @@ public class HoldsTest {
         for (int i = 0; i < 5; i++) {
             broker.append("orders", 0);
         }
-        broker.broadcasts.put("caches", new HashSet<>(Arrays.asList("a:1", "a:2")));
-        readers.broadcasts.onPull("orders@caches", "a:1", 0, 1);
-        readers.broadcasts.onPull("orders@caches", "a:2", 0, 3);
-        readers.broadcasts.onPull("orders@clustering", "a:2", 0, 0);
-        assertEquals(1, floorAfter(Readers.UNUSED_MS));
+        broker.addresses.put("caches", new HashSet<>(Arrays.asList("a:1", "a:2")));
+        activity.onHeartbeat("caches", "a:1", true);
+        activity.onHeartbeat("caches", "a:2", true);
+        activity.onPull("orders", "caches", "a:1", 0, 1);
+        activity.onPull("orders", "caches", "a:2", 0, 3);
+        activity.onPull("orders", "clustering", "a:2", 0, 0);
+        assertEquals(1, floorAfter(2 * Broadcasts.RECONNECT_MS));
 
-        broker.broadcasts.get("caches").remove("a:1");
+        broker.addresses.get("caches").remove("a:1");
         assertEquals(1, floorAfter(1));
         assertEquals(3, floorAfter(Broadcasts.RECONNECT_MS));
+    }
+
+    @Test
+    public void aBroadcastConsumerChangesNothingAboutAStoppedGroup() {
+        broker.append("invoices", 0);
+        broker.commit("billing", "orders", 0, 0);
+        long position = broker.append("orders", 0);
+        floor();
+
+        broker.filtering.add("billing");
+        broker.addresses.put("billing", Collections.singleton("a:1"));
+        broker.subscriptions.put("billing", Collections.singleton("invoices"));
+        activity.onHeartbeat("billing", "a:1", true);
+        activity.onPull("orders", "billing", "a:1", 0, 1);
+        assertEquals(position, floorWhenFullAfter(2 * Readers.UNSUBSCRIBED_MS));
+        assertFalse(readers.isReading("billing", "orders"));
+
+        release("orders@billing");
+        activity.onPull("orders", "billing", "a:1", 0, 1);
+        assertEquals(Hold.NOTHING, floor());
+    }
+
+    @Test
+    public void onlyAnAddedQueueIsHeldForAConnectedGroupThatNeverReadsIt() throws IOException {
+        broker.topics.put("orders", 3);
+        long unassigned = broker.append("orders", 1);
+        broker.append("orders", 2);
+        floor();
+        broker.commit("billing", "orders", 0, 0);
+        broker.addresses.put("billing", Collections.singleton("a:1"));
+        activity.onPull("orders", "billing", "a:1", 2, 1);
+        assertEquals(unassigned, floor());
+        assertEquals(Hold.NOTHING, floorAfter(Backlogs.FIRST_COMMIT_MS));
+        assertEquals(-1, broker.offset("billing", "orders", 1));
+        assertEquals("it has started at the end", 1, broker.offset("billing", "orders", 2));
+
+        restart(false);
+        assertEquals(Hold.NOTHING, floor());
+        broker.topics.put("orders", 4);
+        long added = broker.append("orders", 3);
+        floor();
+        assertEquals(added, floorAfter(Backlogs.FIRST_COMMIT_MS));
+        activity.onPull("orders", "billing", "a:1", 1, 0);
+        assertEquals(unassigned, floor());
+    }
+
+    @Test
+    public void aStalledQueueIsReleasedUntilItsOffsetMoves() throws IOException {
+        broker.commit("cache", "orders", 0, 0);
+        broker.append("orders", 0);
+        long second = broker.append("orders", 0);
+        floor();
+        assertEquals(-1, backlogs.release("orders@cache", true));
+
+        floorAfter(Backlogs.STALLED_MS);
+        assertEquals(2, backlogs.release("orders@cache", true));
+        releases.save();
+        restart(false);
+        activity.onPull("orders", "cache", "a:1", 0, 2);
+        assertEquals(Hold.NOTHING, floor());
+        broker.commit("cache", "orders", 0, 1);
+        assertEquals(second, floor());
+    }
+
+    @Test
+    public void aNewPatternReleasesItsGroupsOnceUnlessTheyAreDeclared() throws IOException {
+        broker.commit("anonymous_a", "orders", 0, 0);
+        broker.commit("anonymous_b", "orders", 0, 1);
+        broker.append("orders", 0);
+        long second = broker.append("orders", 0);
+        assertEquals(0, floor());
+
+        for (int start = 0; start < 2; start++) {
+            restart(false);
+            parts.groups.rules = new GroupRules("transient anonymous_*\nheld anonymous_b\n");
+            assertEquals(second, floor());
+            assertEquals(1, releases.events().size());
+            assertEquals("transient 2", lastRelease());
+        }
+    }
+
+    @Test
+    public void onlySystemTransientAndExistingGroupsAreCreatedOnFirstUse() {
+        Groups groups = parts.groups;
+        groups.rules = new GroupRules("transient anonymous_*\ntransient once\nheld anonymous_b");
+        groups.onPeers(new HashSet<>(Arrays.asList("billing", "leaving")));
+        groups.onDeleted("leaving");
+        String created = "CID_DefaultHeartBeatSyncerTopic anonymous_a billing once rmq-sample-app";
+        for (String name : (created + " anonymous_b anonymous_@ leaving once2 typo").split(" ")) {
+            if (!groups.admit(name)) {
+                groups.onRejected(name);
+            }
+        }
+        assertEquals(created, String.join(" ", new TreeSet<>(broker.groups)));
+
+        broker.groups.add("once2");
+        assertEquals("anonymous_b leaving typo", String.join(" ", groups.rejected().keySet()));
+    }
+
+    @Test
+    public void onlyATransientGroupIsRemovedAfterAWeekWithoutConsumers() throws IOException {
+        broker.commit("billing", "orders", 0, broker.append("orders", 0));
+        broker.groups.addAll(Arrays.asList("rmq-sample-a", "rmq-sample-b"));
+        broker.addresses.put("rmq-sample-b", Collections.singleton("a:1"));
+        for (int day = 0; day < 7; day++) {
+            assertEquals(3, broker.groups.size());
+            restart(false);
+            for (long millis : new long[] {0, Groups.REMOVAL_MS / 7}) {
+                floorAfter(millis);
+                parts.groups.update(readers.holding);
+            }
+            releases.save();
+        }
+        assertEquals("[billing, rmq-sample-b]", new TreeSet<>(broker.groups).toString());
+        assertEquals(Long.valueOf(0), releases.idleSince.get("billing"));
     }
 
     @Test
@@ -316,7 +477,7 @@ public class HoldsTest {
         assertEquals(Arrays.asList(1L, 2L, 3L), copied);
         assertEquals(Collections.singletonMap("billing", 1L), letters.counts());
 
-        assertTrue(readers.release("billing", "%DLQ%billing"));
+        releases.offsets.put("%DLQ%billing@billing", 5L);
         long later = broker.append("%DLQ%billing", 0);
         letters.scan(readers, readers.scan(broker.topics()), broker.topics.keySet());
         assertEquals(later, letters.oldest().position);
@@ -336,22 +497,28 @@ public class HoldsTest {
         for (int i = 0; i < 8; i++) {
             broker.append("orders", 0);
         }
-        PopCheckpoints checkpoints = new PopCheckpoints(broker, 8);
+        PopCheckpoints checkpoints = new PopCheckpoints(broker, 8, 0);
         checkpoints.add("ck", JSON.toJSONBytes(checkpoint));
-        assertEquals(1, checkpoints.oldest("orders@billing"::equals).position);
-        assertEquals(Hold.NOTHING, checkpoints.oldest(key -> false).position);
+        assertEquals(1, oldest(checkpoints, "orders@billing"::equals));
+        assertEquals(Hold.NOTHING, oldest(checkpoints, key -> false));
 
         AckMsg single = new AckMsg();
         single.setAckOffset(1);
         checkpoints.add("ack", acknowledgement(single, 999));
-        assertEquals("another delivery", 1, checkpoints.oldest(key -> true).position);
+        assertEquals("another delivery", 1, oldest(checkpoints, key -> true));
         checkpoints.add("ack", acknowledgement(single, 1234));
-        assertEquals(3, checkpoints.oldest(key -> true).position);
+        assertEquals(3, oldest(checkpoints, key -> true));
 
         BatchAckMsg batch = new BatchAckMsg();
         batch.setAckOffsetList(Arrays.asList(3L, 4L));
         checkpoints.add("bAck", acknowledgement(batch, 1234));
-        assertEquals(6, checkpoints.oldest(key -> true).position);
+        assertEquals(6, oldest(checkpoints, key -> true));
+    }
+
+    private static long oldest(PopCheckpoints checkpoints, Predicate<String> isHolding) {
+        List<Hold> holds = new ArrayList<>();
+        checkpoints.sort(isHolding, holds, new ArrayList<>());
+        return holds.get(0).position;
     }
 
     private static byte[] acknowledgement(AckMsg message, long popTime) {

@@ -4,13 +4,14 @@ import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 
 /**
  * {@code release GROUP TOPIC}: lets the brokers delete what a consumer group has not read, or rolls
- * back the old transactions of a producer group.
+ * back the old transactions of a producer group. A word that ends in {@code *} is a prefix.
  */
 final class Release {
     private static final String TRANSACTIONS = "RMQ_SYS_TRANS_HALF_TOPIC";
@@ -20,7 +21,7 @@ final class Release {
 
     static int run(Context context, Properties config, List<String> arguments) {
         if (arguments.size() != 2) {
-            context.err.println("usage: release GROUP TOPIC");
+            context.err.println("usage: release GROUP TOPIC; a word that ends in * is a prefix");
             return Tools.USAGE;
         }
         String group = arguments.get(0);
@@ -33,23 +34,30 @@ final class Release {
         }
 
         boolean isKnown = false;
+        List<String> refusals = new ArrayList<>();
         for (String name : registry.groups.keySet()) {
             for (String master : registry.masters(name)) {
                 Request request = request().with("group", group).with("topic", topic);
                 Json result = context.call(master, request).json();
-                if (result.get("isReading").isTrue()) {
-                    throw new Failure(
+                for (Json key : result.get("reading").items()) {
+                    String[] names = key.text("").split("@");
+                    refusals.add(
                             String.format(
-                                    "Consumer group %s still reads topic %s on %s. Stop its"
-                                            + " consumers and wait a minute, or reset its offsets.",
-                                    group, topic, name));
+                                    "Consumer group %s still reads topic %s on %s, and advances"
+                                            + " its offsets.",
+                                    names[1], names[0], name));
                 }
-                if (result.get("isKnown").isTrue()) {
+                List<Json> released = result.get("released").items();
+                if (!released.isEmpty() || result.get("isUnchanged").isTrue()) {
                     awaitReplicas(context, master);
-                    context.out.println(name + ": released group " + group + " from " + topic);
+                    print(context, name, released);
                     isKnown = true;
                 }
             }
+        }
+        if (!refusals.isEmpty()) {
+            refusals.add("Stop its consumers and wait a minute, or reset its offsets.");
+            throw new Failure(String.join(System.lineSeparator(), refusals));
         }
         if (!isKnown) {
             throw new Failure(
@@ -62,6 +70,20 @@ final class Release {
                             topic));
         }
         return Tools.SUCCESS;
+    }
+
+    private static void print(Context context, String brokerGroup, List<Json> released) {
+        if (released.isEmpty()) {
+            context.out.println(brokerGroup + ": nothing is left to release");
+        }
+        for (Json release : released) {
+            context.out.printf(
+                    "%s: released group %s from %s; messages given up: %d%n",
+                    brokerGroup,
+                    release.get("group").text(""),
+                    release.get("topic").text(""),
+                    release.get("messages").number(0));
+        }
     }
 
     private static Request request() {
