@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::acl_file::{AclFile, read_account};
-use crate::cluster::Role;
 use crate::cluster::acl_users::{DeclaredUsers, SYNC_COMPONENT, SYNC_FILE};
+use crate::cluster::{Role, samples};
 use crate::k8s::documents::{self, Object};
 use crate::values::SyncMode;
 use crate::yaml::Node;
@@ -50,7 +50,15 @@ pub(crate) fn read_broker_file(text: &str) -> Option<DeclaredUsers> {
     let file = AclFile::parse(text)?;
     let users = file.accounts.iter().map(|(name, account)| Some((name.clone(), read_account(account)?)));
     let users = users.collect::<Option<_>>()?;
-    file.other_fields.as_object()?.is_empty().then_some(DeclaredUsers { mode: SyncMode::Create, users })
+    file.other_fields.as_object()?.is_empty().then(|| without_samples(DeclaredUsers { mode: SyncMode::Create, users }))
+}
+
+/// A user's own test topic and group follow from its rules, and lead to no other user, so the model omits them.
+fn without_samples(mut declared: DeclaredUsers) -> DeclaredUsers {
+    for (name, user) in &mut declared.users {
+        samples::remove_permissions(name, user);
+    }
+    declared
 }
 
 /// Returns the users by release name. The sync's file takes precedence over the brokers' file, even if it is invalid.
@@ -71,7 +79,8 @@ pub(super) fn read(documents: &[Node]) -> BTreeMap<String, Users> {
 
         match identity.kind.as_str() {
             "ConfigMap" if component == SYNC_COMPONENT => {
-                files.insert(release, (identity.name, text(SYNC_FILE).and_then(DeclaredUsers::from_sync_file)));
+                let declared = text(SYNC_FILE).and_then(DeclaredUsers::from_sync_file);
+                files.insert(release, (identity.name, declared.map(without_samples)));
             }
             "ConfigMap" if is_broker => {
                 if let Some(text) = text(BROKER_FILE) {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Cluster;
+use super::samples::{self, Sample};
 use crate::values::{AccessRule, Permission, SyncMode};
 
 /// The key of the file in the sync's ConfigMap.
@@ -27,6 +28,8 @@ pub(crate) const PROXY_CACHE_SECONDS: u32 = 60;
 /// because `Get` would also allow reading messages.
 const MONITORED_RESOURCES: [&str; 3] = ["Cluster:*", "Group:*", "Topic:*"];
 const LIST: &str = "List";
+/// Stands in place of the actions, and denies both `Pub` and `Sub`.
+const DENY: &str = "Deny";
 pub(crate) const PUB: &str = "Pub";
 pub(crate) const SUB: &str = "Sub";
 
@@ -44,6 +47,10 @@ pub(crate) struct DeclaredUser {
     /// The allowed actions on each resource, such as `Pub` on `Topic:pay*`.
     pub(crate) permissions: BTreeMap<String, BTreeSet<String>>,
     pub(crate) is_monitor: bool,
+    /// The prefixes of other users' test topics and groups, if a shorter prefix in `permissions` would match them.
+    pub(crate) denied: Vec<&'static str>,
+    /// The user's own test topic and group. Only the values tell it.
+    pub(crate) sample: Option<Sample>,
 }
 
 impl DeclaredUser {
@@ -90,6 +97,9 @@ impl DeclaredUsers {
             for resource in MONITORED_RESOURCES.into_iter().filter(|_| user.is_monitor) {
                 text.extend([" ", resource, "=", LIST]);
             }
+            for resource in &user.denied {
+                text.extend([" ", resource, "=", DENY]);
+            }
             text.push('\n');
         }
         text
@@ -109,6 +119,7 @@ impl DeclaredUsers {
                 for action in actions.split(',') {
                     match action {
                         LIST => user.is_monitor = true,
+                        DENY => user.denied.push(samples::RESOURCES.into_iter().find(|it| *it == resource)?),
                         PUB | SUB => user.allow(resource.to_owned(), action),
                         _ => return None,
                     }
@@ -129,13 +140,14 @@ impl Cluster {
 
     /// Returns the ACL users; `None` without ACL.
     pub(crate) fn declared_users(&self) -> Option<DeclaredUsers> {
-        let mut users = BTreeMap::new();
+        let (mut users, taken) = (BTreeMap::new(), self.declared_sample_names());
         for user in &self.acl.as_ref()?.users {
             let is_monitor = user.monitor && self.acl_sync().is_some();
             let mut declared = DeclaredUser { secret: user.secret.clone(), is_monitor, ..DeclaredUser::default() };
             for rule in &user.rules {
                 declared.add_rule(rule);
             }
+            self.add_sample(&user.name, &mut declared, &taken);
             users.insert(user.name.clone(), declared);
         }
         Some(DeclaredUsers { mode: self.acl_sync().unwrap_or(SyncMode::Create), users })

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::Cluster;
+use super::{Cluster, samples};
 
 /// RocketMQ's broker.conf key that lets any consumer create its group.
 pub(crate) const AUTO_CREATE_KEY: &str = "autoCreateSubscriptionGroup";
@@ -12,9 +12,6 @@ pub(crate) const GROUPS_FILE_KEY: &str = "rmqConsumerGroups";
 
 /// The key of the file in the brokers' ConfigMap.
 pub(crate) const GROUPS_FILE: &str = "consumer-groups";
-
-/// The prefix of the sample programs' groups, which the agent treats as transient without a line in the file.
-const BUILT_IN_PREFIX: &str = "rmq-sample-";
 
 /// The consumer groups that brokers create on first use, and that hold no messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +27,7 @@ impl TransientGroups {
     pub(crate) fn covers(&self, pattern: &str) -> bool {
         let name = pattern.trim_end_matches('*');
         let mut prefixes = (0..=name.len()).filter_map(|length| name.get(..length));
-        name.starts_with(BUILT_IN_PREFIX)
+        name.starts_with(samples::PREFIX)
             || self.patterns.contains(pattern)
             || prefixes.any(|prefix| self.patterns.contains(&format!("{prefix}*")))
     }

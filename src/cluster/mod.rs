@@ -28,6 +28,7 @@ pub mod reach;
 mod resolve;
 pub(crate) mod retention;
 mod role;
+pub(crate) mod samples;
 pub(crate) mod scripts;
 pub(crate) mod secrets;
 pub(crate) mod threads;
@@ -148,7 +149,7 @@ pub struct Cluster {
     pub(crate) toolbox: Option<Process>,
     /// The Job that produces and consumes a test message.
     pub(crate) smoke_test: SmokeTest,
-    /// The Job that creates topics and consumer groups, if the values declare any.
+    /// The Job that creates topics and consumer groups, if the values declare any or a user has a test topic.
     pub(crate) topics: Option<Topics>,
     /// The user's patches for individual objects.
     pub patches: Vec<Patch>,
@@ -478,6 +479,8 @@ pub(crate) struct Topics {
     pub(crate) topics: Vec<Topic>,
     /// The declared consumer groups: those in `groups`, and then those that only an ACL rule names.
     pub(crate) groups: Vec<ConsumerGroup>,
+    /// The test topics and consumer groups of the ACL users.
+    pub(crate) samples: Vec<samples::Sample>,
     /// The names of the topics to delete.
     pub(crate) absent_topics: Vec<String>,
     /// The names of the consumer groups to delete.

@@ -15,11 +15,9 @@ use crate::discovery::{Service, Workload, is_rendered_by_rmq};
 use crate::k8s::PortRange;
 use crate::k8s::dns::ServiceDnsName;
 use crate::k8s::documents::{self, Object};
-use crate::k8s::view::{Container, POD_SPEC_PATH, PodSpec};
 use crate::rocketmq::Version;
 use crate::rocketmq::lists;
 use crate::values::{DnsStrategy, Exposure, LoadBalancer, StringMap, TrafficPolicy};
-use crate::yaml::Node;
 
 /// Returns the cluster's endpoints and the assumptions made; `None` if there is no broker.
 /// `namespace` is the default for objects without one.
@@ -68,7 +66,6 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         has_toolbox: rendered_objects.iter().any(|object| object.identity.name == naming::toolbox(&release_name)),
         has_accounts: requires_credentials(topology, &mut assumptions.security),
         tls: infer_tls_mode(topology, &mut assumptions.security),
-        topic: rendered_objects.iter().find_map(first_topic),
         release: Release { name: release_name, namespace: namespace.to_owned() },
         cluster_domain,
         endpoints,
@@ -236,22 +233,4 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
         is_configured && mode(server).as_deref() != Some("disabled")
     };
     if servers().next().is_some() && servers().all(has_certificate) { Tls::Offered } else { Tls::Nowhere }
-}
-
-/// Returns the first topic of type `NORMAL` that the topics Job creates. The Job has one argument for each topic:
-/// `topic NAME QUEUES TYPE`.
-/// A missing `TYPE`, or `-`, counts as `NORMAL`.
-fn first_topic(object: &Object<'_>) -> Option<String> {
-    if object.identity.kind != "Job" {
-        return None;
-    }
-    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH])?;
-    let arguments = pod.containers().flat_map(Container::args);
-    arguments.filter_map(Node::as_str).find_map(|argument| {
-        let mut fields = argument.strip_prefix("topic ")?.split(' ');
-        let is_valid = |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"%|_-".contains(&byte));
-        let name = fields.next().filter(is_valid)?;
-        let topic_type = fields.nth(1); // Skips `QUEUES`.
-        matches!(topic_type, None | Some("NORMAL" | "-")).then(|| name.to_owned())
-    })
 }

@@ -42,7 +42,6 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
         has_toolbox: declared.has_toolbox,
         has_accounts: patched.has_accounts,
         tls: patched.tls,
-        topic: declared.topic,
     }
 }
 

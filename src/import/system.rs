@@ -1,10 +1,12 @@
-//! The topics and consumer groups that RocketMQ creates itself. They are neither imported nor reported.
+//! The topics and consumer groups that RocketMQ or `rmq` creates itself. They are neither imported nor reported.
 //!
 //! Sources: `TopicValidator`, `TopicConfigManager`, `MixAll` and `PopAckConstants` of RocketMQ 4.9.7 to 5.5.0.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::item::{Content, Item};
+use crate::cluster::{naming, samples};
+use crate::values::schema::format::DEAD_LETTER_PREFIX;
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
@@ -54,7 +56,12 @@ const SYSTEM_GROUPS: [&str; 13] = [
 ];
 
 pub(super) fn is_system_group(name: &str) -> bool {
-    SYSTEM_GROUPS.contains(&name) || name == crate::cluster::naming::TOPIC_SYNC_GROUP
+    SYSTEM_GROUPS.contains(&name) || name == naming::TOPIC_SYNC_GROUP || name.starts_with(samples::PREFIX)
+}
+
+/// Returns true for the test topic of a sample client, and for the dead letters of its consumer group.
+fn is_test_topic(name: &str) -> bool {
+    name.strip_prefix(DEAD_LETTER_PREFIX).unwrap_or(name).starts_with(samples::PREFIX)
 }
 
 /// Returns the system topics in one topic table.
@@ -91,6 +98,7 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
     );
     system.extend(clusters.iter().map(|name| format!("{name}{REPLY_TOPIC_SUFFIX}")));
     system.extend(clusters.into_iter().chain(brokers).map(str::to_owned));
+    system.extend(table.keys().filter(|name| is_test_topic(name)).cloned());
     system
 }
 

@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 use super::format::printable;
 use super::snapshot::{Snapshot, VERSION};
+use crate::cluster::samples;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
 
@@ -87,11 +88,15 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
             .help(msg!("fix that error, and collect the snapshot again"))
             .into());
     }
-    let snapshot: Snapshot = serde_json::from_str(snapshot_json).map_err(|error| parse_error(name, &error))?;
+    let mut snapshot: Snapshot = serde_json::from_str(snapshot_json).map_err(|error| parse_error(name, &error))?;
     if snapshot.name_servers.len() > MAX_NAME_SERVERS {
         let message = msg!("the snapshot lists more than {} name servers", MAX_NAME_SERVERS);
         let help = msg!("pass the name servers of one cluster to `rmq status --collector --namesrv`");
         return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(help).into());
+    }
+    if let Some(groups) = &mut snapshot.consumer_groups {
+        // A sample client's group holds nothing, and its lag affects no application.
+        groups.retain(|group| !group.name.starts_with(samples::PREFIX));
     }
     Ok(snapshot)
 }

@@ -98,7 +98,7 @@ fn the_manifests_hold_many_users_once() {
     }
     let input = values("prune", &users) + "broker: {groups: 10}\n";
     let manifests = rmq(["render", "-f", "-"]).stdin(input).run().success();
-    for text in ["user-999", "team-999-*", "name: s999"] {
+    for text in ["user user-999", "team-999-*", "name: s999"] {
         assert_eq!(manifests.matches(text).count(), 1, "{text}");
     }
 }
@@ -129,29 +129,6 @@ fn values_that_the_mode_cannot_apply_are_errors() {
         let output = rmq(["render", "-f", "-"]).stdin(input).run();
         assert!(output.code == 2 && output.stderr.contains(expected), "{}", output.transcript());
     }
-}
-
-#[test]
-fn the_sample_client_uses_what_its_user_may_use() {
-    let users = format!(
-        "{{name: sender, secret: s, rules: [{{topic: orders, allow: pub}}]}}, {}, \
-         {{name: billing, secret: b, rules: [{{topic: 'pay*'}}, {{group: 'billing-*', allow: sub}}]}}",
-        shop("{topic: carts}, {group: cart-readers}")
-    );
-    let input = values("prune", &users) + "topics: [{name: orders}, {name: carts}, {name: payments}]\n";
-    let client = |user: &[&str]| {
-        let arguments = ["client", "-f", "-", "--lang", "go", "--from", "same-namespace", "--file", "main.go"];
-        rmq([&arguments, user].concat()).stdin(input.clone()).run()
-    };
-    for (user, expected) in [
-        (&[][..], ["RMQ_ACCESS_KEY=shop", "\"carts\"", "\"cart-readers\""]),
-        (&["--user", "billing"], ["RMQ_ACCESS_KEY=billing", "\"payments\"", "\"billing-my-group\""]),
-    ] {
-        let program = client(user).success();
-        assert!(expected.iter().all(|text| program.contains(text)), "{program}");
-    }
-    assert!(client(&["--user", "sender"]).stderr.contains("the ACL rules do not allow this sample client"));
-    assert!(client(&["--user", "biling"]).stderr.contains("did you mean `billing`?"));
 }
 
 #[test]

@@ -107,6 +107,7 @@ fn plan_reports_a_missing_or_pruned_jar() {
     assert!(plan(&complete, SEPARATE).stdout.starts_with("No changes"));
 
     let older = complete.replace("rocketmq-agent-", "rocketmq-agent-old").replace("-secrets-", "-secrets-old");
+    let older = older.replace("rocketmq-topics-", "rocketmq-topics-old");
     for old in [&cluster, &older] {
         assert!(plan(old, SEPARATE).stdout.starts_with("New Pods cannot start without this ConfigMap"));
     }

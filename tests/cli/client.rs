@@ -56,10 +56,6 @@ fn each_client_location_gets_its_name_server_addresses() {
     assert!(inside.contains(fqdn) && other.contains(fqdn), "{inside}");
     assert!(outside.contains("//   192.168.1.177 rocketmq-broker-1\n") && outside.contains("rmq hosts"), "{outside}");
     assert!(other.contains("rmq coredns merge") && !inside.contains("must resolve"), "{other}");
-    assert!(inside.contains("\"TopicTest\"") && !inside.contains("Create the topic first"), "{inside}");
-    let minimal = "client -f examples/minimal.yaml -n mq --lang go --from same-namespace --file main.go";
-    let without_topics = rmq(minimal.split(' ')).run().success();
-    assert!(without_topics.contains("updateTopic -c DefaultCluster -t my-topic"), "{without_topics}");
 }
 
 /// The generated code is the same for all client locations, so compiling it for one location covers the others.

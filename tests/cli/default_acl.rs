@@ -48,7 +48,8 @@ fn exactly_the_unnamed_secrets_are_generated() {
                 assert_eq!(json!(objects).to_string().contains("mq-user-app"), has_app, "{values}");
                 let job_count = usize::from(!expected.is_empty());
                 for kind in ["Role", "RoleBinding", "Job"] {
-                    assert_eq!(of_kind(&objects, kind).count(), job_count, "{kind} in {values}");
+                    let is_own = |it: &&Value| it["metadata"]["labels"]["app.kubernetes.io/component"] != "topics";
+                    assert_eq!(of_kind(&objects, kind).filter(is_own).count(), job_count, "{kind} in {values}");
                 }
                 let mut pods: Vec<&Value> = objects.iter().map(|it| &it["spec"]["template"]["spec"]).collect();
                 pods.retain(|pod| pod["automountServiceAccountToken"] == true);

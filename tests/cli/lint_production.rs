@@ -86,6 +86,7 @@ fn common_admission_policies_accept_the_production_profile() {
         let values = rmq(["init", "--profile", "production", "--mode", mode]).run().success();
         assert_eq!(rejected_containers(&values), [""; 0], "{mode}");
     }
-    let unlimited = ["namesrv", "controller", "secrets", "console", "toolbox", "acl-sync", "smoke-test"];
+    let unlimited =
+        ["namesrv", "controller", "secrets", "console", "toolbox", "topics", "topics", "acl-sync", "smoke-test"];
     assert_eq!(rejected_containers("{}"), unlimited);
 }

@@ -48,6 +48,7 @@ mod production_gate;
 mod render;
 mod resource_list;
 mod retention;
+mod samples;
 mod secret;
 mod several_clusters;
 mod survives;

@@ -126,7 +126,7 @@ fn has_brokers(connectivity: &Connectivity) -> bool {
 fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
     let access = &connectivity.access;
     let mut lines = vec![verdict_summary(connectivity)];
-    lines.push(format!("{:?}", (&access.release, &access.cluster_name, &access.cluster_domain, &access.topic)));
+    lines.push(format!("{:?}", (&access.release, &access.cluster_name, &access.cluster_domain)));
     lines.push(format!("{:?}", (access.has_accounts, access.tls, access.has_toolbox)));
     lines.extend(addresses(access).into_iter().map(|address| address.inside));
     for position in CLIENT_LOCATIONS {
@@ -192,7 +192,7 @@ fn assert_same_client_files(from_values: &Connectivity, from_manifests: &Connect
     for position in CLIENT_LOCATIONS {
         let java = code::language("java").unwrap();
         let java_client = |side: &Connectivity| {
-            // Only values tell `program` which topic and consumer group an ACL user may use.
+            // Only values tell `program` the test topic and consumer group of an ACL user.
             if from_values.access.has_accounts {
                 return code::files(&side.access, java, position).ok();
             }

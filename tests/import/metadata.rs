@@ -11,6 +11,14 @@ fn warnings_match(warnings: &str, expected: &str) -> bool {
     if expected.is_empty() { warnings.is_empty() } else { warnings.contains(expected) }
 }
 
+#[test]
+fn the_test_topics_and_groups_of_sample_clients_are_skipped() {
+    let topics = topic_table_json(r#""t":{"writeQueueNums":4},"rmq-sample-a":{},"%DLQ%rmq-sample-a":{}"#);
+    let groups = r#"{"subscriptionGroupTable":{"rmq-sample-a":{}}}"#;
+    let (values, warnings) = Importer::new("samples").import(&[&topics, groups]);
+    assert_eq!((values.as_str(), warnings.as_str()), ("topics:\n- name: t\n  queues: 4\n", ""));
+}
+
 /// Each row is `(topic fields, extra lines in the values, part of the warning)`. `perm` is a bit mask: 4 is read, and 2
 /// is write. `0:1` is line 1 of the input file, which is named `0`.
 #[test]

@@ -1,5 +1,7 @@
 //! Changes access-related values and patches at random, and compares the gains and losses that `plan` reports with an
 //! evaluation of both manifests for sample clients, topics and groups. The evaluation shares no code with `rmq`.
+//!
+//! A user's own test topic and group are not among those samples, so `plan` must not report them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,12 +31,30 @@ const PORTS: [(&str, u64); 5] =
 /// The sample clients: Pods as `NAMESPACE/APP`, and addresses.
 const PODS: [&str; 8] = ["a/web", "a/job", "b/web", "b/job", "c/web", "c/job", "other/web", "other/job"];
 const ADDRESSES: [&str; 4] = ["203.0.113.1", "203.0.113.200", "198.51.100.1", "8.8.8.8"];
-const RESOURCES: [&str; 8] =
-    ["topic/pay", "topic/pay-eu", "topic/pay-us", "topic/ads", "topic/other", "group/g1", "group/g2", "group/other"];
+const RESOURCES: [&str; 9] = [
+    "topic/reports",
+    "topic/pay",
+    "topic/pay-eu",
+    "topic/pay-us",
+    "topic/ads",
+    "topic/other",
+    "group/g1",
+    "group/g2",
+    "group/other",
+];
 
 fn users() -> impl Strategy<Value = Value> {
-    let resources =
-        ["topic:pay", "topic:pay-eu", "topic:pay*", "topic:ads", "topic:*", "group:g1", "group:g*", "group:*"];
+    let resources = [
+        "topic:r*",
+        "topic:pay",
+        "topic:pay-eu",
+        "topic:pay*",
+        "topic:ads",
+        "topic:*",
+        "group:g1",
+        "group:g*",
+        "group:*",
+    ];
     let rule = (select(resources.to_vec()), select(vec!["pub", "sub", "pubSub"])).prop_map(|(resource, allow)| {
         let (kind, name) = resource.split_once(':').unwrap();
         json!({kind: name, "allow": allow})

@@ -52,6 +52,13 @@ fn old_lag_without_a_connected_consumer_is_reported() {
 }
 
 #[test]
+fn the_lag_of_a_sample_clients_group_is_ignored() {
+    let abandoned = without_clients(&stalled_for_seconds(2460));
+    let sample = with_changed_group(&abandoned, |group| group["name"] = "rmq-sample-app".into());
+    assert!(!crate::report(&sample).contains("rmq-sample-app"));
+}
+
+#[test]
 fn a_duplicate_client_id_on_one_broker_group_is_reported() {
     // Give the second client the ID of the first.
     let same_id = with_changed_group(&healthy(), |group| group["clients"][1]["id"] = "127.0.0.1@ship-1".into());

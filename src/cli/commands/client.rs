@@ -24,7 +24,8 @@ Examples:
 For the shortest pause in a failover, create each topic on two broker groups.
 The java and spring programs set two JVM properties that steer sends around the failed group.
 
-The program sends messages and waits until it has consumed them all. Use it as a connection test or as starter code.
+The program sends and consumes messages on its ACL user's test topic. Without such a user, it only connects.
+Use it as a connection test or as starter code.
 java-grpc, go-grpc, python and node use gRPC, which requires proxy.enabled: true.",
     define,
     run,
@@ -40,7 +41,7 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &language_names, language_help).required(true),
         flags::choice("from", "POSITION", Position::NAMES, from_help).required(true),
-        flags::option("user", "NAME", "Use a topic and a consumer group of this ACL user"),
+        flags::option("user", "NAME", "Use the test topic and consumer group of this ACL user"),
         paths::mark_output_directory(flags::option("output-dir", "DIR", directory_help)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
@@ -49,8 +50,10 @@ fn define(command: Command) -> Command {
 /// Generates the sample client. Writes it to `--output-dir`, prints the one `--file`, or prints all files with headers.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut connectivity = inputs::load_connectivity(matches, session)?;
-    if let Some((connectivity, name)) = connectivity.value.as_mut().zip(string_arg(matches, "user")) {
-        AclUsers::select(connectivity.acl_users.as_mut(), name)?;
+    if let Some((value, name)) = connectivity.value.as_mut().zip(string_arg(matches, "user"))
+        && let Some(warning) = AclUsers::select(value.acl_users.as_mut(), name)
+    {
+        connectivity.diagnostics.push(warning);
     }
     let language = string_arg(matches, "lang").and_then(code::language);
     let position = string_arg(matches, "from").and_then(Position::parse);

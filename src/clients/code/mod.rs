@@ -1,17 +1,20 @@
 //! Generates sample clients. Each is a small producer and consumer with a build file, set up for a cluster's addresses.
 //!
 //! Each program is both starter code and a connection test. It sends messages, and succeeds only if it receives all of
-//! them.
+//! them. By default it uses no real topic or consumer group: see [`scope`].
 //!
-//! **Invariant:** programs in the same language differ only in addresses, comments and authentication.
+//! **Invariant:** programs in the same language differ only in constants, comments and authentication.
 
 mod acl_user;
 mod languages;
+mod scope;
 mod template;
+
+use std::collections::BTreeSet;
 
 use super::connectivity::{AllowedSource, Answer, Connectivity};
 use crate::cluster::naming;
-use crate::cluster::reach::{Access, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
+use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint, Name, Position, Reach, Tls, Verdict};
 use crate::cluster::secrets::read_password_command;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::embedded::EmbeddedText;
@@ -19,6 +22,7 @@ use crate::embedded::EmbeddedText;
 pub(crate) use acl_user::AclUsers;
 use acl_user::Choice;
 pub use languages::ALL;
+use scope::Scope;
 use template::Context;
 
 /// A programming language or framework for which `rmq client` can generate a sample program.
@@ -122,10 +126,6 @@ enum FileSource {
     Template(&'static str, EmbeddedText),
 }
 
-/// The topic of a sample client, if the values declare no suitable topic.
-const DEFAULT_TOPIC: &str = "my-topic";
-const DEFAULT_CONSUMER_GROUP: &str = "my-group";
-
 /// Looks up a language by its `--lang` value.
 pub fn language(name: &str) -> Option<&'static Language> {
     ALL.iter().copied().find(|language| language.word == name)
@@ -175,14 +175,7 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
         let help = msg!("set `{}` to the real addresses when you run the client", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
-    let choice = match connectivity.acl_users.as_ref().map(AclUsers::choose) {
-        Some(Ok(choice)) => Some(choice),
-        Some(Err(problem)) => {
-            warnings.extend(problem);
-            None
-        }
-        None => None,
-    };
+    let choice = connectivity.acl_users.as_ref().and_then(AclUsers::choose);
     generate_files(access, language, &reach, choice.as_ref())
         .map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
@@ -204,7 +197,7 @@ fn generate_files(
     access: &Access,
     language: &Language,
     reach: &Reach,
-    choice: Option<&Choice>,
+    choice: Option<&Choice<'_>>,
 ) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
         return Err(unreachable_error(access, language, reach));
@@ -212,16 +205,18 @@ fn generate_files(
     if access.tls == Tls::Required && language.certificate_trust == CertificateTrust::NoTls {
         return Err(tls_unsupported_error(access, language));
     }
+    let scope = Scope::new(access, choice);
     let context = Context {
-        about: header_comment(access, language, reach, choice),
+        about: header_comment(access, language, reach, choice, &scope.summary),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
-        topic: choice
-            .map(|choice| &choice.topic)
-            .or(access.topic.as_ref())
-            .map_or(DEFAULT_TOPIC, String::as_str)
-            .to_owned(),
-        group: choice.map_or(DEFAULT_CONSUMER_GROUP, |choice| &choice.group).to_owned(),
+        addresses: known_addresses(reach),
+        user: scope.user,
+        topic: scope.topic,
+        group: scope.group,
+        sends: scope.sends,
+        connect_note: scope.connect_note,
+        receive_note: scope.receive_note,
         accounts: access.has_accounts,
         tls: uses_tls(access, language, reach),
         advice: troubleshooting_hints(access, reach),
@@ -235,9 +230,22 @@ fn generate_files(
 
 /// Returns the command that creates a topic; `None` if there is no toolbox to run it in.
 pub(crate) fn topic_command(access: &Access, topic: &str) -> Option<String> {
+    mqadmin_command(access, &format!("updateTopic -c {} -t {topic}", access.cluster_name))
+}
+
+fn mqadmin_command(access: &Access, arguments: &str) -> Option<String> {
     let toolbox = access.has_toolbox.then(|| naming::toolbox(&access.release.name))?;
-    let (namespace, cluster_name) = (&access.release.namespace, &access.cluster_name);
-    Some(format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh mqadmin updateTopic -c {cluster_name} -t {topic}"))
+    Some(format!("kubectl -n {} exec deploy/{toolbox} -- sh mqadmin {arguments}", access.release.namespace))
+}
+
+/// Returns the name servers, and then the other servers whose host is no placeholder.
+fn known_addresses(reach: &Reach) -> Vec<String> {
+    let is_placeholder =
+        |host: &str| [ExternalEndpoint::NODE, ExternalEndpoint::LOAD_BALANCER, Endpoint::POD_IP].contains(&host);
+    let others = reach.connections.iter().filter(|target| !is_placeholder(&target.host));
+    let others = others.map(|target| format!("{}:{}", target.host, target.port));
+    let mut seen = BTreeSet::new();
+    reach.name_servers.iter().cloned().chain(others).filter(|address| seen.insert(address.clone())).collect()
 }
 
 /// Returns the error for a client library that cannot connect, with the `--lang` values that can.
@@ -283,7 +291,13 @@ fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
 }
 
 /// Returns the lines of the comment at the top of a sample client: how to run it, and what to set up first.
-fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: Option<&Choice>) -> Vec<String> {
+fn header_comment(
+    access: &Access,
+    language: &Language,
+    reach: &Reach,
+    choice: Option<&Choice<'_>>,
+    summary: &[String],
+) -> Vec<String> {
     let release = &access.release;
     let location = match reach.position {
         Position::SameNamespace => "in the same namespace",
@@ -297,10 +311,11 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: O
             release.namespace, release.name, language.run_command
         ),
         format!(
-            "Environment variables: RMQ_TOPIC, RMQ_GROUP, RMQ_COUNT, RMQ_LIMIT (seconds) and {}.",
+            "Environment variables: RMQ_TOPIC, RMQ_GROUP, RMQ_DISCARD, RMQ_COUNT, RMQ_LIMIT (seconds) and {}.",
             language.protocol.env_variable()
         ),
     ];
+    lines.extend_from_slice(summary);
     if let Some(Choice { user, secret, .. }) = choice {
         lines.push(format!("Set RMQ_ACCESS_KEY={user}, and RMQ_SECRET_KEY to the password in the Secret {secret}:"));
         lines.push(format!("  {}", read_password_command(&release.namespace, secret)));
@@ -310,13 +325,6 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach, choice: O
     }
     if uses_tls(access, language, reach) {
         lines.extend(language.certificate_trust.description().map(str::to_owned));
-    }
-    let undeclared_topic = match choice {
-        Some(choice) => (!choice.is_topic_declared).then_some(choice.topic.as_str()),
-        None => access.topic.is_none().then_some(DEFAULT_TOPIC),
-    };
-    if let Some(topic) = undeclared_topic {
-        lines.extend(topic_command(access, topic).map(|command| format!("Create the topic first: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("These broker names must resolve on the client's host:".to_owned());

@@ -16,9 +16,15 @@ pub(super) struct Context {
     pub(super) servers: Vec<String>,
     /// `servers`, joined with `;`.
     pub(super) server_list: String,
+    /// What a remoting program that only connects tries: `servers`, and the brokers.
+    pub(super) addresses: Vec<String>,
+    /// This field and the next five are those of a `Scope`.
+    pub(super) user: String,
     pub(super) topic: String,
-    /// The consumer group.
     pub(super) group: String,
+    pub(super) sends: bool,
+    pub(super) connect_note: String,
+    pub(super) receive_note: String,
     /// True if the client authenticates with ACL credentials.
     pub(super) accounts: bool,
     pub(super) tls: bool,

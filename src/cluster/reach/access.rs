@@ -12,7 +12,7 @@ use crate::cluster::{
 };
 use crate::k8s::dns;
 use crate::rocketmq::ports;
-use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
+use crate::values::{DnsStrategy, Exposure, ServiceType};
 
 /// The endpoints of a cluster, and the settings that clients need to connect to them.
 #[derive(Clone, Debug)]
@@ -43,8 +43,6 @@ pub struct Access {
     pub has_accounts: bool,
     /// Whether clients use TLS.
     pub tls: Tls,
-    /// The first topic in the values whose message type is `normal`.
-    pub topic: Option<String>,
 }
 
 /// Whether clients use TLS.
@@ -93,7 +91,6 @@ impl From<&Cluster> for Access {
                 Some(_) if cluster.requires_tls() => Tls::Required,
                 Some(_) => Tls::Offered,
             },
-            topic: first_normal_topic(cluster),
         }
     }
 }
@@ -115,11 +112,6 @@ impl Access {
         let pod_wildcards = own.filter_map(wildcard);
         pod_wildcards.chain(proxies.flat_map(service_names)).chain(external_hosts).collect()
     }
-}
-
-fn first_normal_topic(cluster: &Cluster) -> Option<String> {
-    let topics = cluster.topics.iter().flat_map(|topics| &topics.topics);
-    topics.filter(|topic| topic.r#type == MessageType::Normal).map(|topic| topic.name.clone()).next()
 }
 
 /// Returns the endpoint of one name server. With load balancers, all name servers share one external Service.

@@ -184,7 +184,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         monitoring: components::monitoring(&input),
         toolbox: components::toolbox(&input, &image),
         smoke_test: components::smoke_test(&input, &image),
-        topics: topics::topics(&input, &image),
+        topics: None,
         release,
         version,
         keys,
@@ -193,6 +193,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         external,
     };
     // These settings depend on the resolved components.
+    cluster.topics = topics::topics(&input, &cluster);
     cluster.brokers.rebuilds = rebuild::rebuilds(&input, &cluster, &mut diagnostics);
     cluster.provisioned_claims = storage::provisioned(&input, &cluster);
     cluster.generated_secrets = accounts::generated_secrets(&input, &cluster);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{ResolveInput, resolve_process};
 use crate::cluster::consumer_groups::AUTO_CREATE_KEY;
-use crate::cluster::{Cluster, Image, Role, Topics, naming};
+use crate::cluster::{Cluster, Role, Topics, naming, samples};
 use crate::diagnostic::{Diagnostics, Edit, Message, code, msg, nearest};
 use crate::values::schema::format;
 use crate::values::{AccessRule, ConsumerGroup, MessageType, Topic, Values};
@@ -15,11 +15,12 @@ const SYSTEM_GROUP_PREFIX: &str = "CID_RMQ_SYS_";
 /// A suggestion compares a name with every topic, so only the first findings get one.
 const MAX_SUGGESTIONS: usize = 50;
 
-/// Resolves the Job that creates topics and consumer groups; `None` if the values declare neither.
-pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
+/// Resolves the Job that creates topics and consumer groups; `None` if there are none to create or delete.
+pub(super) fn topics(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Topics> {
+    let (image, samples) = (&cluster.image, cluster.samples());
     let (topics, groups) = (&input.values.topics, &input.values.groups);
     let from_rules = groups_from_rules(input.values);
-    let is_needed = !topics.is_empty() || !groups.is_empty() || !from_rules.is_empty();
+    let is_needed = !topics.is_empty() || !groups.is_empty() || !from_rules.is_empty() || !samples.is_empty();
     is_needed.then(|| Topics {
         process: resolve_process(
             input,
@@ -30,6 +31,7 @@ pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> 
         ),
         topics: topics.iter().filter(|topic| !topic.absent).cloned().collect(),
         groups: groups.iter().filter(|group| !group.absent).cloned().chain(from_rules).collect(),
+        samples,
         absent_topics: topics.iter().filter(|topic| topic.absent).map(|topic| topic.name.clone()).collect(),
         absent_groups: groups.iter().filter(|group| group.absent).map(|group| group.name.clone()).collect(),
     })
@@ -46,7 +48,8 @@ fn groups_from_rules(values: &Values) -> Vec<ConsumerGroup> {
         names.remove(name.as_str());
     }
     // The format excludes wildcards.
-    names.retain(|name| format::CONSUMER_GROUP.accepts(name) && !name.starts_with(SYSTEM_GROUP_PREFIX));
+    let is_built_in = |name: &str| name.starts_with(SYSTEM_GROUP_PREFIX) || name.starts_with(samples::PREFIX);
+    names.retain(|name| format::CONSUMER_GROUP.accepts(name) && !is_built_in(name));
     let group =
         |name: &str| ConsumerGroup { name: name.to_owned(), ordered: false, retry_max_times: None, absent: false };
     names.into_iter().map(group).collect()

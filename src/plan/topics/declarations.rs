@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::runs_agent;
 use crate::cluster::naming::TOPIC_SYNC;
+use crate::cluster::samples;
 use crate::plan::json::{ABSENT, Lookup};
 use crate::plan::side::{Object, Side};
 
@@ -25,7 +26,7 @@ pub(super) struct Declaration {
 /// What one release declares.
 #[derive(Default)]
 pub(super) struct Declarations {
-    /// The entries by subject, which is `topic NAME` or `group NAME`.
+    /// The entries by subject, which is `topic NAME` or `group NAME`. The users' test topics and groups are omitted.
     pub(super) entries: BTreeMap<String, Declaration>,
     /// The Job or the Deployment that the entries were read from.
     pub(super) source: Value,
@@ -49,7 +50,8 @@ pub(super) fn read(side: &Side<'_>) -> BTreeMap<String, Declarations> {
         let has_sync = candidates.iter().any(is_sync);
         let rank = |it: &Value| (is_sync(it) == side.is_live, it.text("metadata.creationTimestamp").map(str::to_owned));
         let source = candidates.into_iter().max_by_key(rank).unwrap_or_default();
-        let entries = lines(&source).iter().filter_map(Value::as_str).filter_map(parse).collect();
+        let arguments = lines(&source).iter().filter_map(Value::as_str);
+        let entries = arguments.filter(|line| !samples::is_argument(line)).filter_map(parse).collect();
         releases.insert(name, Declarations { entries, has_sync, broker_groups: count_broker_groups(&source), source });
     }
     releases

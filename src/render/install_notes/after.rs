@@ -118,9 +118,11 @@ pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
     Some(step(Phase::Apply, description, &[namespace], text))
 }
 
-/// Returns the step that waits for the topics Job, or `None` if the cluster has no such Job.
+/// Returns the step that waits for the topics Job, or `None` if the values list no topic or consumer group.
 fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
-    cluster.topics.as_ref()?;
+    if cluster.values.topics.is_empty() && cluster.values.groups.is_empty() {
+        return None;
+    }
     let description = Localized(
         "Wait until the topics exist on every broker, then list what was created",
         "等待主题在所有 Broker 上生效，并查看创建了哪些主题",

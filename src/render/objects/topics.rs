@@ -10,7 +10,7 @@ use super::metadata::{Metadata, string_map_subtree};
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::{ObjectRenderer, agent, java, object, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
-use crate::cluster::{Cluster, Process, Role, Topics, naming, scripts};
+use crate::cluster::{Cluster, Process, Role, Topics, naming, samples, scripts};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
@@ -77,7 +77,11 @@ fn declarations(cluster: &Cluster, topics: &Topics) -> Vec<String> {
         format!("group {}{order}{retries}", group.name)
     };
     let mut lines: Vec<String> = topics.topics.iter().map(topic_argument).collect();
+    lines.extend(topics.samples.iter().map(|sample| samples::topic_argument(&sample.name)));
     lines.extend(topics.groups.iter().map(group_argument));
+    // The cleaner creates these groups on first use, and removes them again.
+    let test_groups = topics.samples.iter().filter(|sample| sample.receives && !cluster.keeps_unconsumed());
+    lines.extend(test_groups.map(|sample| format!("group {}", sample.name)));
     lines.extend(topics.absent_topics.iter().map(|name| format!("absent topic {name}")));
     lines.extend(topics.absent_groups.iter().map(|name| format!("absent group {name}")));
     lines

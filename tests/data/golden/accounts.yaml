@@ -2488,6 +2488,7 @@ spec:
         - topics
         - "topic orders 8 NORMAL"
         - "topic payments 8 NORMAL"
+        - "topic rmq-sample-orders 1 NORMAL"
         env:
         - name: TZ
           value: UTC
@@ -2686,6 +2687,7 @@ spec:
         - topic-sync
         - "topic orders 8 NORMAL"
         - "topic payments 8 NORMAL"
+        - "topic rmq-sample-orders 1 NORMAL"
         env:
         - name: TZ
           value: UTC
@@ -2776,7 +2778,7 @@ metadata:
 data:
   users: |
     sync managed
-    user orders orders-account Group:*=Sub Topic:orders=Pub,Sub
+    user orders orders-account Group:*=Sub Group:rmq-sample-orders=Sub Topic:orders=Pub,Sub Topic:rmq-sample-orders=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -2812,7 +2814,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "1bd010883eaf6fc2f1211570bfebaf13"
+        rmq.dev/config-checksum: e80ac9444453eab8d3858b23e688c272
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -1505,6 +1505,7 @@ spec:
         args:
         - topics
         - "topic orders 8 NORMAL"
+        - "topic rmq-sample-app 1 NORMAL"
         env:
         - name: TZ
           value: UTC
@@ -1700,6 +1701,7 @@ spec:
         args:
         - topic-sync
         - "topic orders 8 NORMAL"
+        - "topic rmq-sample-app 1 NORMAL"
         env:
         - name: TZ
           value: UTC
@@ -1788,7 +1790,7 @@ metadata:
 data:
   users: |
     sync managed
-    user app rocketmq-user-app Group:*=Pub,Sub Topic:*=Pub,Sub
+    user app rocketmq-user-app Group:*=Pub,Sub Group:rmq-sample-app=Sub Topic:*=Pub,Sub Topic:rmq-sample-app=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1824,7 +1826,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "766e0cfdab310ae1ed1cbc9413f90903"
+        rmq.dev/config-checksum: "6a5bd256cf285784383c2950da0397a6"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -2830,6 +2830,7 @@ spec:
         args:
         - topics
         - "topic orders 8 NORMAL"
+        - "topic rmq-sample-orders 1 NORMAL"
         - "group orders-readers"
         env:
         - name: TZ
@@ -3041,6 +3042,7 @@ spec:
         args:
         - topic-sync
         - "topic orders 8 NORMAL"
+        - "topic rmq-sample-orders 1 NORMAL"
         - "group orders-readers"
         env:
         - name: TZ
@@ -3145,7 +3147,7 @@ metadata:
 data:
   users: |
     sync prune
-    user orders rocketmq-user-orders Group:orders-readers=Sub Topic:orders=Pub,Sub
+    user orders rocketmq-user-orders Group:orders-readers=Sub Group:rmq-sample-orders=Sub Topic:orders=Pub,Sub Topic:rmq-sample-orders=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -3181,7 +3183,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "9aefa92a04ccea05224a52bed8fdb41d"
+        rmq.dev/config-checksum: "1c3af086d3e0417a0f1bac81295b972b"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -2550,6 +2550,7 @@ spec:
         - topics
         - "topic orders 8 NORMAL"
         - "topic order-steps 8 FIFO"
+        - "topic rmq-sample-app 1 NORMAL"
         - "group order-workers ordered"
         env:
         - name: TZ
@@ -2747,6 +2748,7 @@ spec:
         - topic-sync
         - "topic orders 8 NORMAL"
         - "topic order-steps 8 FIFO"
+        - "topic rmq-sample-app 1 NORMAL"
         - "group order-workers ordered"
         env:
         - name: TZ
@@ -2836,7 +2838,7 @@ metadata:
 data:
   users: |
     sync managed
-    user app rocketmq-user-app Group:*=Pub,Sub Topic:*=Pub,Sub
+    user app rocketmq-user-app Group:*=Pub,Sub Group:rmq-sample-app=Sub Topic:*=Pub,Sub Topic:rmq-sample-app=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -2872,7 +2874,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "766e0cfdab310ae1ed1cbc9413f90903"
+        rmq.dev/config-checksum: "6a5bd256cf285784383c2950da0397a6"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

@@ -1907,6 +1907,400 @@ spec:
         configMap:
           name: rocketmq-agent-0000000000
 ---
+# Source: rmq/templates/topics-job.yaml.j2
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: rocketmq-topics-000000
+  namespace: default
+  labels:
+    app.kubernetes.io/component: topics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "4"
+spec:
+  backoffLimit: 6
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: topics
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        sidecar.istio.io/nativeSidecar: "true"
+    spec:
+      restartPolicy: Never
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: topics
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - topics
+        - "topic rmq-sample-app 1 NORMAL"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-g1-0.rocketmq-broker-g1-headless.default.svc.cluster.local:10911"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/topic-sync-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-topic-sync
+  namespace: default
+  labels:
+    app.kubernetes.io/component: topic-sync
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "4"
+spec:
+  replicas: 1
+  revisionHistoryLimit: 0
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: topic-sync
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: topic-sync
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+      - name: credentials
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
+          set -eu
+          umask 077
+
+          # Prints the Secret file $1. Fails unless the value is printable ASCII.
+          secret() {
+            local text
+            text=$(cat "/secrets/$1" 2> /dev/null) || :
+            case $text in
+            '' | *[!\ -~]*)
+              echo "The Secret value for $1 is missing, or is not printable ASCII." >&2
+              return 1
+              ;;
+            esac
+            printf %s "$text"
+          }
+
+          # Prints $1 as a string of JSON and YAML.
+          quote() {
+            printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
+          }
+
+          cd /run/rocketmq
+          name=$(secret admin/username)
+          password=$(secret admin/password)
+          printf '%s\n%s\n' "$name" "$password" > account
+          printf 'accessKey: %s\nsecretKey: %s\n' "$(quote "$name")" "$(quote "$password")" > tools.yml
+          inner="{\"accessKey\":$(quote "$name"),\"secretKey\":$(quote "$password")}"
+          if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
+            cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
+            printf 'innerClientAuthenticationCredentials=%s\n' "$inner" | sed 's/\\/&&/g' >> "$POD_NAME.conf"
+            # A user without a valid password is left out, so that it does not stop the broker.
+            while IFS= read -r line; do
+              case $line in
+              '- accessKey: '*) user=${line#*\"} && password=$(secret "${user%\"}/password") || password= ;;
+              '  secretKey: '*) line="  secretKey: $(quote "$password")" ;;
+              esac
+              [ -z "$password" ] || printf '%s\n' "$line"
+            done < /etc/rocketmq/users.yml > users.yml
+          elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
+            # The last line of the file is the closing brace.
+            { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": %s}\n' "$(quote "$inner")"; } > rmq-proxy.json
+          fi
+        env:
+        - name: LC_ALL
+          value: C
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: secrets
+          mountPath: /secrets
+          readOnly: true
+        - name: credentials
+          mountPath: /run/rocketmq
+      containers:
+      - name: topics
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - topic-sync
+        - "topic rmq-sample-app 1 NORMAL"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: BROKERS
+          value: "rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911 rocketmq-broker-g1-0.rocketmq-broker-g1-headless.default.svc.cluster.local:10911"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: RMQ_AGENT_HEAP
+          value: 256m
+        startupProbe:
+          exec:
+            command:
+            - "true"
+          periodSeconds: 1
+          timeoutSeconds: 60
+          failureThreshold: 3600
+        resources:
+          requests:
+            cpu: 50m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - "test -e /tmp/rmq-topic-sync"
+          periodSeconds: 5
+          timeoutSeconds: 10
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: credentials
+          mountPath: /run/rocketmq
+          readOnly: true
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 16Mi
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-admin
+              items:
+              - key: username
+                path: admin/username
+              - key: password
+                path: admin/password
+      - name: credentials
+        emptyDir:
+          medium: Memory
+          sizeLimit: 1Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
 kind: ConfigMap
@@ -1922,7 +2316,7 @@ metadata:
 data:
   users: |
     sync managed
-    user app rocketmq-user-app Group:*=Pub,Sub Topic:*=Pub,Sub
+    user app rocketmq-user-app Group:*=Pub,Sub Group:rmq-sample-app=Sub Topic:*=Pub,Sub Topic:rmq-sample-app=Pub,Sub
 ---
 # Source: rmq/templates/acl-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1958,7 +2352,7 @@ spec:
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
       annotations:
-        rmq.dev/config-checksum: "766e0cfdab310ae1ed1cbc9413f90903"
+        rmq.dev/config-checksum: "6a5bd256cf285784383c2950da0397a6"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false

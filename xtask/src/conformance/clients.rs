@@ -12,7 +12,7 @@ pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 10] = [
     ("by-address", "-f examples/by-address.yaml", REMOTING_LANGUAGES),
     ("proxies", "-f examples/proxies.yaml", PROXY_LANGUAGES),
     ("load-balancers", "-f examples/load-balancers.yaml", &["java", "java-grpc"]),
-    ("accounts", "-f examples/accounts.yaml", &["java", "java-grpc", "python"]),
+    ("accounts", "-f examples/accounts.yaml --set acl.sync=create", &["java", "java-grpc", "python"]),
     ("acl", "-f tests/e2e/values/acl.yaml", &["java", "spring", "go", "java-grpc", "go-grpc", "python", "node"]),
     ("host-network", "-f examples/host-network.yaml --set broker.groups=2", &["java"]),
     (

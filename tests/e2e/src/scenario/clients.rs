@@ -253,6 +253,11 @@ fn is_client_error(error: &anyhow::Error) -> bool {
 impl SampleClientRun<'_> {
     /// Runs a sample client, which must consume the messages that it produced.
     pub(super) fn expect_success(&self, language: &str, location: Location, topic: &str) -> Result<()> {
+        self.expect_success_on(language, location, Some(topic))
+    }
+
+    /// Like [`Self::expect_success`]. Without a `topic`, the client uses its default topic and consumer group.
+    pub(super) fn expect_success_on(&self, language: &str, location: Location, topic: Option<&str>) -> Result<()> {
         let mut attempt = 1;
         let printed = loop {
             match self.run(&format!("{}{attempt}", self.run_name), language, location, topic, TIME_LIMIT_SECONDS) {
@@ -282,7 +287,7 @@ impl SampleClientRun<'_> {
 
     /// Runs a sample client at `location`. It must exit with an error.
     pub(super) fn expect_rejection_from(&self, language: &str, location: Location, topic: &str) -> Result<()> {
-        match self.run(self.run_name, language, location, topic, EXPECTED_FAILURE_TIMEOUT_SECONDS) {
+        match self.run(self.run_name, language, location, Some(topic), EXPECTED_FAILURE_TIMEOUT_SECONDS) {
             Ok(printed) => bail!("the {language} client {} must fail, and printed:\n{printed}", location.as_str()),
             Err(error) if is_client_error(&error) => Ok(()),
             Err(error) => Err(error.context("the client must fail by itself")),
@@ -312,7 +317,7 @@ impl SampleClientRun<'_> {
         run_name: &str,
         language: &str,
         location: Location,
-        topic: &str,
+        topic: Option<&str>,
         timeout_seconds: u32,
     ) -> Result<String> {
         let testbed = &self.release.testbed;
@@ -335,14 +340,12 @@ impl SampleClientRun<'_> {
         };
         let (access_key, secret_key) = self.credentials.unwrap_or(self.release.application_credentials()?.into());
         let variable = |key: &str, value: &str| (key.to_owned(), value.to_owned());
-        let config = ClientConfig {
+        let mut config = ClientConfig {
             netns_path: netns_path.into(),
             hosts: if location == Location::External { self.hosts.clone() } else { String::new() },
             resolv_conf: host.as_ref().map(|_| resolv_conf("elsewhere")),
             mounts: program.folders.iter().cloned().chain([home.clone()]).collect(),
             variables: vec![
-                variable("RMQ_TOPIC", topic),
-                variable("RMQ_GROUP", &name),
                 variable("RMQ_LIMIT", &timeout_seconds.to_string()),
                 variable("RMQ_ACCESS_KEY", access_key),
                 variable("RMQ_SECRET_KEY", secret_key),
@@ -352,6 +355,12 @@ impl SampleClientRun<'_> {
                 variable("JAVA_TOOL_OPTIONS", &format!("-Duser.home={} -XX:TieredStopAtLevel=1", home.display())),
             ],
         };
+        if let Some(topic) = topic {
+            // Brokers create a group with this prefix on first use.
+            config
+                .variables
+                .extend([variable("RMQ_TOPIC", topic), variable("RMQ_GROUP", &format!("rmq-sample-{name}"))]);
+        }
         let mut command =
             client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &program.command_line)?;
         Ok(String::from_utf8_lossy(&capture_stdout(&mut command)?).into_owned())

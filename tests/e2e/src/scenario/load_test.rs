@@ -30,7 +30,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let last_two = |label| last_two_numbers(&printed, label).with_context(|| format!("no {label} in\n{printed}"));
         let ([sent, _], [consumed, _]) = (last_two("Send TPS:")?, last_two("Consume TPS:")?);
         let [failed, failed_before] = last_two("Send Failed:")?;
-        let is_cleaned_up = printed.contains("delete topic [load-test] from NameServer success");
+        let is_cleaned_up = printed.contains("delete topic [rmq-load-test] from NameServer success");
         Assertion::Commands
             .check(sent > 0 && consumed > 0 && failed == failed_before && is_cleaned_up, || printed.clone())?;
         measured.notes.push(format!("acl: {acl}: {sent} sent and {consumed} consumed per second"));

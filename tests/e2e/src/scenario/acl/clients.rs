@@ -20,7 +20,7 @@ use crate::tools::Tool;
 pub const SCENARIO: Scenario = Scenario {
     name: "acl-clients",
     description: "with ACL on 5.5.0 and 5.5.1, every sample client and every kind of message works, directly and \
-            through a proxy",
+            through a proxy; the samples leave their user's backlog alone",
     tier: RunTier::All,
     tools: &[ROCKETMQ_5, ROCKETMQ_5_5_1, Tool::Clients],
     run,
@@ -57,12 +57,45 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             credentials: Some(("orders", ORDERS_PASSWORD)),
             authority: None,
         };
+        if settings != PROVIDER_ON_5_5_1 {
+            check_backlog_survives_samples(&samples)?;
+        }
         for language in ["java", "spring", "go", "java-grpc", "go-grpc", "python", "node"] {
             Assertion::InClusterSends.label_error(samples.expect_success(language, Location::OtherNamespace, TOPIC))?;
         }
         harness.delete_release(&release)?;
     }
     Ok(())
+}
+
+/// Runs the samples with their defaults, as a user whose only consumer group has a backlog.
+fn check_backlog_survives_samples(samples: &SampleClientRun) -> Result<()> {
+    const USER: [&str; 2] = ["with-rules", ORDERS_PASSWORD];
+    const GROUP: &str = "readers";
+    const BACKLOG: u32 = 50;
+    let traffic = Traffic::connect_to_topic(samples.release, TOPIC, &ClientKind::direct_user(samples.release, USER))?;
+    let team = traffic.driver();
+    team.start_consuming(TOPIC, GROUP)?;
+    traffic.await_first_message()?;
+    team.wait_for_received(TOPIC, GROUP, 1, DELIVERY_TIMEOUT)?;
+    team.stop_consuming(TOPIC, GROUP)?;
+    let sent = team.send(TOPIC, BACKLOG, Duration::ZERO, DELIVERY_TIMEOUT)?;
+    Assertion::InClusterSends.check(sent.acknowledged == u64::from(BACKLOG), || sent.summary())?;
+
+    let samples =
+        SampleClientRun { run_name: "defaults", credentials: Some(USER.into()), hosts: String::new(), ..*samples };
+    // The Java gRPC client comes last, because its long poll outlives it and would take the next run's messages.
+    for language in ["java", "spring", "go", "python", "java-grpc"] {
+        Assertion::InClusterSends.label_error(samples.expect_success_on(language, Location::OtherNamespace, None))?;
+    }
+    team.start_consuming(TOPIC, GROUP)?;
+    Assertion::ConsumerOffsetsKept.label_error(team.wait_for_received(
+        TOPIC,
+        GROUP,
+        BACKLOG.into(),
+        DELIVERY_TIMEOUT,
+    ))?;
+    team.stop_consuming(TOPIC, GROUP).map(drop)
 }
 
 fn check_kinds(release: &Release, client: &ClientKind, kinds: &[&str], measured: &mut Measurements) -> Result<()> {

@@ -3,6 +3,7 @@ package dev.rmq.agent.tools;
 import dev.rmq.agent.json.Json;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,6 +24,9 @@ final class AclRule {
 
     /** Marks a user whose password has once been that of its Secret. */
     static final AclRule DECLARED_PASSWORD = mark("Topic:RMQ_SYS_DECLARED_PASSWORD");
+
+    /** Stands in place of the actions in the file of users. */
+    static final String DENY = "Deny";
 
     final String policy;
     final String resource;
@@ -47,6 +51,12 @@ final class AclRule {
     static AclRule denyAll(String resource) {
         return new AclRule(
                 DEFAULT, resource, Collections.singleton("All"), true, Collections.emptyList());
+    }
+
+    /** Returns an entry that overrides shorter prefixes. A monitor still gets statistics. */
+    static AclRule denyMessages(String resource) {
+        return new AclRule(
+                CUSTOM, resource, Arrays.asList("Pub", "Sub"), true, Collections.emptyList());
     }
 
     private static AclRule mark(String resource) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * The ACL users in the values, with the passwords in their Secrets.
  *
  * <p>The file starts with {@code sync MODE}. Every other line is {@code user NAME SECRET
- * RESOURCE=ACTION,ACTION ...}.
+ * RESOURCE=ACTION,ACTION ...}, where {@code Deny} can replace the actions.
  */
 final class DeclaredUsers {
     private static final Pattern PASSWORD = Pattern.compile("[ -~]+");
@@ -84,6 +84,9 @@ final class DeclaredUsers {
                             Arrays.asList(parts[1].split(",")),
                             false,
                             Collections.emptyList());
+            if (parts[1].equals(AclRule.DENY)) {
+                rule = AclRule.denyMessages(parts[0]);
+            }
             rules.put(rule.key(), rule);
         }
         return new ArrayList<>(rules.values());

@@ -19,6 +19,9 @@ final class RuleChanges {
             Arrays.asList(
                     AclRule.denyAll("Topic:*"),
                     AclRule.denyAll("Group:*"),
+                    AclRule.denyMessages("Topic:rmq-sample-*"),
+                    AclRule.denyMessages("Topic:%DLQ%rmq-sample-*"),
+                    AclRule.denyMessages("Group:rmq-sample-*"),
                     AclRule.DECLARED,
                     AclRule.DECLARED_PASSWORD);
 

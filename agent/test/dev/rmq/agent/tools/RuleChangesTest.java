@@ -73,6 +73,21 @@ public class RuleChangesTest {
     }
 
     @Test
+    public void theDenialOfTestTopicsComesAndGoesWithItsPrefix() throws IOException {
+        String user = "sync managed\nuser a a";
+        List<AclRule> plain = declare(user).rules.get("a");
+        for (String kind : new String[] {"Topic:", "Topic:%DLQ%", "Group:"}) {
+            List<AclRule> denied = declare(user + " " + kind + "rmq-sample-*=Deny").rules.get("a");
+            List<AclRule> stored = new ArrayList<>(plain);
+            update(stored, new RuleChanges(denied, stored).updates);
+            AclRule added = stored.get(plain.size());
+            assertTrue(added.isDeny);
+            assertEquals("Custom " + kind + "rmq-sample-* [Pub, Sub]", added.key() + " " + added.actions);
+            assertEquals(Collections.singletonList(added), new RuleChanges(plain, stored).deletions);
+        }
+    }
+
+    @Test
     public void oneRoundGrantsOnlyTheDeclaredRulesAndKeepsRestrictions() throws IOException {
         for (int seed = 0; seed < 1000; seed++) {
             Random random = new Random(seed);
