@@ -30,7 +30,11 @@ const EMBEDDED_PATHS: [&str; 12] = [
 
 fn main() -> Result<()> {
     // In WebAssembly, hashing the jars would be a third of the work of `render`.
-    for (variable, path) in [("AGENT_JAR_SHA256", "agent/rmq-agent.jar"), ("ACL_JAR_SHA256", "agent/rmq-acl.jar")] {
+    for (variable, path) in [
+        ("AGENT_JAR_SHA256", "agent/rmq-agent.jar"),
+        ("AGENT_2_JAR_SHA256", "agent/rmq-agent-2.jar"),
+        ("ACL_JAR_SHA256", "agent/rmq-acl.jar"),
+    ] {
         let mut hash = String::new();
         for byte in Sha256::digest(fs::read(path)?) {
             write!(hash, "{byte:02x}")?;

@@ -12,4 +12,5 @@ check_jar() {
 found=$(cat /opt/rmq-agent/version 2> /dev/null) || found=none
 [[ $found == "$RMQ_AGENT_VERSION" ]] || fail "has the agent version $found, but these manifests need $RMQ_AGENT_VERSION"
 check_jar /opt/rmq-agent/rmq-agent.jar "$RMQ_AGENT_SHA256"
+check_jar /opt/rmq-agent/rmq-agent-2.jar "$RMQ_AGENT_2_SHA256"
 check_jar "$RMQ_ACL_JAR" "$RMQ_ACL_SHA256"

@@ -21,12 +21,10 @@ fn to_json(object: &Rendered) -> Value {
     serde_yaml::from_str(&object.text).unwrap()
 }
 
-/// Returns the Java agent's ConfigMap, if it was rendered. Panics if there are several.
-fn find_agent_config_map(objects: &[Rendered]) -> Option<&Rendered> {
-    let mut agents = objects.iter().filter(|object| object.template == "agent.yaml.j2");
-    let first = agents.next();
-    assert!(agents.next().is_none());
-    first
+/// Returns the Java agent's ConfigMaps, if they were rendered. Panics unless there are none or two.
+fn find_agent_config_maps(objects: &[Rendered]) -> Option<[&Rendered; 2]> {
+    let found: Vec<_> = objects.iter().filter(|object| object.template == "agent.yaml.j2").collect();
+    (!found.is_empty()).then(|| found.try_into().unwrap())
 }
 
 /// Returns the Pod spec of the first workload whose name starts with `name_prefix`.
@@ -64,7 +62,9 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
                 let volumes: Vec<_> =
                     list_items(pod, "volumes").filter(|volume| volume["name"] == mount["name"]).collect();
                 assert_eq!(volumes.len(), 1, "{}", object.name);
-                assert_eq!(volumes[0]["configMap"]["name"], find_agent_config_map(objects).unwrap().name);
+                let sources =
+                    find_agent_config_maps(objects).unwrap().map(|it| json!({"configMap": {"name": it.name}}));
+                assert_eq!(volumes[0]["projected"]["sources"], json!(sources));
             }
         }
     }
@@ -83,32 +83,35 @@ fn agent_directories(container: &Value) -> Vec<String> {
 }
 
 #[test]
-fn agent_config_map_contains_the_committed_jar_and_scripts() {
+fn agent_config_maps_contain_the_committed_jars_and_scripts() {
     let objects = render_valid("").objects;
-    let object = find_agent_config_map(&objects).unwrap();
-    let (config_map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
-    let base64 = config_map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
-    assert!(decode_base64(base64) == jar);
-    // `rmq`'s own YAML parser must read the same text as `serde_yaml`.
-    let parsed_by_rmq = parse_object(&object.text);
-    let jar_path = FieldPath::from(["binaryData", "rmq-agent.jar"]);
-    assert_eq!(parsed_by_rmq.at(&jar_path).and_then(Node::as_str), Some(base64));
-    for name in ["run.sh", "probe.sh"] {
-        assert_eq!(config_map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
-    }
+    let config_maps = find_agent_config_maps(&objects).unwrap();
     let sha256_hex =
         |bytes: &[u8]| Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
-    assert_eq!(config_map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
-    assert_eq!(config_map["immutable"], true);
-    // The name ends with the first 10 digits of a hash. Its input is the JAR's hash and both scripts, joined by NUL.
-    let content =
-        [sha256_hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")]
-            .join(&0);
-    assert_eq!(object.name, format!("rocketmq-agent-{:.10}", sha256_hex(&content)));
-    // The base64 text of the JAR is wrapped, so no line is very long.
-    assert!(object.text.lines().all(|line| line.len() < 160));
-    // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
-    assert!(config_map.to_string().len() < 252 * 1024);
+    let mut hashed = Vec::new();
+    for (object, name) in config_maps.into_iter().zip(["rmq-agent.jar", "rmq-agent-2.jar"]) {
+        let (config_map, jar) = (to_json(object), read_agent_file(name));
+        let base64 = config_map["binaryData"][name].as_str().unwrap();
+        assert!(decode_base64(base64) == jar);
+        // `rmq`'s own YAML parser must read the same text as `serde_yaml`.
+        let parsed_by_rmq = parse_object(&object.text);
+        assert_eq!(parsed_by_rmq.at(&FieldPath::from(["binaryData", name])).and_then(Node::as_str), Some(base64));
+        assert_eq!(config_map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
+        assert_eq!(config_map["immutable"], true);
+        // The base64 text of the JAR is wrapped, so no line is very long.
+        assert!(object.text.lines().all(|line| line.len() < 160));
+        // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
+        assert!(config_map.to_string().len() < 252 * 1024);
+        hashed.push(sha256_hex(&jar).into_bytes());
+    }
+    for name in ["run.sh", "probe.sh"] {
+        let script = read_agent_file(&format!("scripts/{name}"));
+        assert_eq!(to_json(config_maps[0])["data"][name].as_str().unwrap().as_bytes(), script);
+        hashed.push(script);
+    }
+    // The names have the first 10 digits of a hash. Its input is the JARs' hashes and both scripts, joined by NUL.
+    let first = format!("rocketmq-agent-{:.10}", sha256_hex(&hashed.join(&0)));
+    assert_eq!(config_maps.map(|object| object.name.clone()), [first.clone(), first + "-2"]);
 }
 
 #[test]
@@ -120,7 +123,7 @@ fn agent_config_map_is_rendered_only_with_the_agent() {
         (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{NAMESRV_JOIN_VALUES}"), true),
     ] {
         let objects = render_valid(values).objects;
-        assert_eq!(find_agent_config_map(&objects).is_some(), is_needed, "{values}");
+        assert_eq!(find_agent_config_maps(&objects).is_some(), is_needed, "{values}");
         assert_eq!(objects.iter().any(|object| object.text.contains("/opt/rmq-agent")), is_needed, "{values}");
         assert_mounts_resolve(&objects);
     }
@@ -164,7 +167,7 @@ fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
         assert_mounts_resolve(&only(selector));
     }
     for selector in ["smoke-test", "StatefulSet/rocketmq-broker"] {
-        assert!(find_agent_config_map(&only(selector)).is_none(), "{selector}");
+        assert!(find_agent_config_maps(&only(selector)).is_none(), "{selector}");
     }
 }
 
@@ -208,14 +211,16 @@ fn agent_volume_is_renamed_on_collision_with_a_user_volume() {
 
 #[test]
 fn a_patch_for_all_config_maps_keeps_the_agent_data() {
-    let unpatched = to_json(find_agent_config_map(&render_valid("").objects).unwrap());
+    let unpatched = find_agent_config_maps(&render_valid("").objects).unwrap().map(to_json);
     let values = "patches:
 - {target: {kind: ConfigMap}, merge: {metadata: {labels: {a: b}}, data: {extra: text}}}
 - {target: {kind: ConfigMap}, json: [{op: remove, path: /data/extra}]}
 ";
     let objects = render_valid(values).objects;
-    let mut patched = to_json(find_agent_config_map(&objects).unwrap());
-    assert_eq!(patched["metadata"]["labels"].as_object_mut().unwrap().remove("a").unwrap(), "b");
+    let mut patched = find_agent_config_maps(&objects).unwrap().map(to_json);
+    for config_map in &mut patched {
+        assert_eq!(config_map["metadata"]["labels"].as_object_mut().unwrap().remove("a").unwrap(), "b");
+    }
     assert_eq!(patched, unpatched);
 }
 

@@ -119,7 +119,7 @@ fn gitops_tools_keep_volumes_and_prune_jars_last() {
                 assert_eq!(annotation(&object, "kustomize.toolkit.fluxcd.io/prune").as_deref(), Some("disabled"));
             }
         }
-        assert_eq!((claims, volumes, jars), (4, 9, 2), "{values}");
+        assert_eq!((claims, volumes, jars), (4, 9, 3), "{values}");
     }
 }
 

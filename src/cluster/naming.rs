@@ -31,6 +31,8 @@ pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
+/// The jar with the second half of the agent. The `Class-Path` of the first jar names it.
+pub(crate) const SECOND_AGENT_JAR: &str = "rmq-agent-2.jar";
 
 /// The agent's main class, which starts a name server.
 pub(crate) const AGENT_MAIN_CLASS: &str = "dev.rmq.agent.Launcher";
@@ -174,6 +176,11 @@ pub(crate) fn spring_boot_config_map(deployment: &str) -> String {
 /// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
 pub(crate) fn agent_config_map(release: &str, content_hash: &str) -> String {
     format!("{release}-agent-{content_hash:.10}")
+}
+
+/// Returns the name of the ConfigMap with the agent's second jar.
+pub(crate) fn second_agent_config_map(first: &str) -> String {
+    format!("{first}-2")
 }
 
 /// Returns the name of the ACL provider's ConfigMap, which is immutable like the agent's.

@@ -60,7 +60,7 @@ pub(super) fn record_changes(pair: &ObjectPair<'_>, changes: &[Change<'_>], coll
                 }
                 ["volumes", "passwords", ..] => mounts_passwords,
                 // In a mode without replicas, the brokers of earlier builds did not mount the agent.
-                ["volumes", naming::AGENT_VOLUME, "configMap", "name"] if !mounts_agent(&old_brokers) => {
+                ["volumes", naming::AGENT_VOLUME, ..] if !mounts_agent(&old_brokers) => {
                     is_as_in_brokers(&new_brokers, path, change.new)
                 }
                 // The sync connects to the brokers' Service names.

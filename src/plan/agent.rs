@@ -13,18 +13,20 @@ use super::verdict::{Verdict, harmful, unknown};
 use super::{Effect, Severity};
 use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_DIR, AGENT_JAR, AGENT_MAIN_CLASS, AGENT_VOLUME, IMAGE_CHECK_CONTAINER,
-    SEPARATE_JAR_ANNOTATION,
+    SECOND_AGENT_JAR, SEPARATE_JAR_ANNOTATION, second_agent_config_map,
 };
 use crate::cluster::{Role, scripts};
 use crate::diagnostic::msg;
 use crate::discovery::{Image, agent};
 
-/// Returns true for the immutable ConfigMap that holds the JAR of `rmq`'s Java agent or ACL provider.
+/// Returns true for an immutable ConfigMap that holds a JAR of `rmq`'s Java agent or ACL provider.
 pub(super) fn is_agent_config_map(object: &Value) -> bool {
     object.at("kind") == "ConfigMap"
         && object.at("immutable") == true
         && object.annotation("rmq.dev/agent-sha256").is_some()
-        && [AGENT_JAR, ACL_PROVIDER_JAR].iter().any(|jar| object.at("binaryData").field(jar).is_string())
+        && [AGENT_JAR, SECOND_AGENT_JAR, ACL_PROVIDER_JAR]
+            .iter()
+            .any(|jar| object.at("binaryData").field(jar).is_string())
 }
 
 /// Assesses the script that forwards to `probe.sh`, which `agent.enabled` adds or removes; `None` for any other file.
@@ -50,13 +52,18 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     let is_agent_toggled = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
         ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_agent_toggled() => {
-            match change.new.text("configMap.name") {
-                Some(config_map) => assess_volume(pair, config_map),
-                None => change.is_removal().then_some(Verdict::Harmless("the new Pods do not use the agent")),
+            if change.is_removal() {
+                return Some(Verdict::Harmless("the new Pods do not use the agent"));
             }
+            assess_volume(pair, change.new)
         }
-        ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => {
-            assess_volume(pair, change.new.as_str()?)
+        ["volumes", name, "configMap", "name"]
+        | ["volumes", name, "projected", "sources", _]
+        | ["volumes", name, "projected", "sources", _, "configMap", "name"]
+            if name.starts_with(AGENT_VOLUME) =>
+        {
+            let volumes = pair.new.value.pod_spec().items("volumes");
+            assess_volume(pair, volumes.iter().find(|volume| volume.at("name") == *name)?)
         }
         ["initContainers", "credentials", "args", "0"] => assess_credentials_script(change),
         [list @ ("containers" | "initContainers"), name, rest @ ..] => {
@@ -96,9 +103,13 @@ fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) 
         | ["initContainers", IMAGE_CHECK_CONTAINER, "image"]
         | ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_VERSION", "value"] => assess_image_check(pair),
         // The version is a hash of the jars, so their hashes change only together with it.
-        ["initContainers", IMAGE_CHECK_CONTAINER, "env", "RMQ_AGENT_SHA256" | "RMQ_ACL_SHA256", ..] => {
-            (needed_version(&pair.old) != needed_version(&pair.new)).then_some(Verdict::Covered)
-        }
+        [
+            "initContainers",
+            IMAGE_CHECK_CONTAINER,
+            "env",
+            "RMQ_AGENT_SHA256" | "RMQ_AGENT_2_SHA256" | "RMQ_ACL_SHA256",
+            ..,
+        ] => (needed_version(&pair.old) != needed_version(&pair.new)).then_some(Verdict::Covered),
         ["initContainers", IMAGE_CHECK_CONTAINER, "args", "0"] => {
             let is_current = change.new.as_str()?.replace("$$", "$") == scripts::IMAGE_CHECK;
             is_current.then_some(Verdict::Harmless("each new Pod checks the jars in its image before RocketMQ starts"))
@@ -107,10 +118,7 @@ fn assess_jar_source(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) 
         ["volumes", name]
             if is_moved && [AGENT_VOLUME, ACL_PROVIDER_VOLUME].iter().any(|own| name.starts_with(own)) =>
         {
-            match change.new.text("configMap.name") {
-                Some(config_map) => assess_volume(pair, config_map),
-                None => is_in_image.then_some(Verdict::Covered),
-            }
+            if change.is_removal() { is_in_image.then_some(Verdict::Covered) } else { assess_volume(pair, change.new) }
         }
         [_, _, "volumeMounts", directory] if is_moved && *directory == AGENT_DIR => {
             (is_in_image || change.is_addition()).then_some(Verdict::Covered)
@@ -165,9 +173,39 @@ fn needed_version<'a>(workload: &'a ObjectVersion<'_>) -> Option<&'a str> {
     variables.iter().find(|variable| variable.at("name") == "RMQ_AGENT_VERSION")?.text("value")
 }
 
+/// Returns the sources of a projected volume, or else the volume itself.
+fn sources(volume: &Value) -> &[Value] {
+    match volume.items("projected.sources") {
+        [] => std::slice::from_ref(volume),
+        sources => sources,
+    }
+}
+
+/// Assesses a new volume with jars. Returns `None` unless it mounts all files of one build, and nothing else.
+fn assess_volume(pair: &ObjectPair<'_>, volume: &Value) -> Option<Verdict> {
+    let names = sources(volume)
+        .iter()
+        .map(|source| source.text("configMap.name").filter(|_| source.items("configMap.items").is_empty()));
+    let names: Vec<&str> = names.collect::<Option<_>>()?;
+    let second = second_agent_config_map(names.first()?);
+    let has_second = [&pair.old, &pair.new].iter().any(|version| version.side.has_object("ConfigMap", &second));
+    match names[..] {
+        [only] if !has_second && !holds_second_jar(pair, only) => assess_config_map(pair, only),
+        [first, other] if other == second => match [assess_config_map(pair, first)?, assess_config_map(pair, other)?] {
+            [Verdict::Harmless(_) | Verdict::Covered, verdict] | [verdict, _] => Some(verdict),
+        },
+        _ => None,
+    }
+}
+
+fn holds_second_jar(pair: &ObjectPair<'_>, config_map: &str) -> bool {
+    let mut objects = pair.new.side.objects_named("ConfigMap", config_map);
+    objects.any(|object| object.value().at("binaryData").field(SECOND_AGENT_JAR).is_string())
+}
+
 /// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not
 /// the agent's.
-pub(super) fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
+pub(super) fn assess_config_map(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
     let existing = pair.old.side.objects_named("ConfigMap", config_map).next();
     let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next().or(existing) else {
         if lists_live_config_maps(pair.comparison) {
@@ -203,13 +241,11 @@ pub(super) fn assess_missing_jars(comparison: &Comparison<'_>, collector: &mut E
         for prefix in prefixes {
             // These volumes follow the user's, which can have the same prefix.
             let mut volumes = value.pod_spec().items("volumes").iter();
-            if let Some(volume) =
-                volumes.rfind(|volume| volume.text("name").is_some_and(|name| name.starts_with(prefix)))
-                && let Some(name) = volume.text("configMap.name")
-                && !comparison.new.has_object("ConfigMap", name)
-                && !comparison.old.has_object("ConfigMap", name)
-            {
-                missing.insert(label("ConfigMap", name));
+            let volume = volumes.rfind(|volume| volume.text("name").is_some_and(|name| name.starts_with(prefix)));
+            for name in volume.into_iter().flat_map(sources).filter_map(|source| source.text("configMap.name")) {
+                if !comparison.new.has_object("ConfigMap", name) && !comparison.old.has_object("ConfigMap", name) {
+                    missing.insert(label("ConfigMap", name));
+                }
             }
         }
     }

@@ -20,11 +20,11 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     let is_verification_switched = verifies_certificates(&pair.old) != verifies_certificates(&pair.new);
     match path {
         ["volumes", name] if name.starts_with(ACL_PROVIDER_VOLUME) => match change.new.text("configMap.name") {
-            Some(config_map) => agent::assess_volume(pair, config_map),
+            Some(config_map) => agent::assess_config_map(pair, config_map),
             None => Some(reported_elsewhere_if(!names_provider(&pair.new))),
         },
         ["volumes", name, "configMap", "name"] if name.starts_with(ACL_PROVIDER_VOLUME) => {
-            agent::assess_volume(pair, change.new.as_str()?)
+            agent::assess_config_map(pair, change.new.as_str()?)
         }
         ["containers", _, "volumeMounts", file] if file.ends_with(ACL_PROVIDER_JAR) => {
             Some(reported_elsewhere_if(names_provider(&pair.new) == mounts_provider(&pair.new)))

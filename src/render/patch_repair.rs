@@ -3,6 +3,7 @@
 use crate::cluster::agent_command;
 use crate::cluster::naming::{
     ACL_PROVIDER_JAR, ACL_PROVIDER_VOLUME, AGENT_JAR, AGENT_VOLUME, IMAGE_CHECK_CONTAINER, SCRIPTS_VOLUME,
+    SECOND_AGENT_JAR,
 };
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
@@ -21,9 +22,8 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
 /// Returns the paths of the jars, volumes, mounts and JVM options that `original` needs and `patched` lacks.
 pub(super) fn missing_parts(original: &Node, patched: &Node) -> Vec<String> {
     let mut missing = Vec::new();
-    for (field, file) in
-        [("binaryData", AGENT_JAR), ("binaryData", ACL_PROVIDER_JAR), ("data", "probe.sh"), ("data", "run.sh")]
-    {
+    let jars = [AGENT_JAR, SECOND_AGENT_JAR, ACL_PROVIDER_JAR].map(|jar| ("binaryData", jar));
+    for (field, file) in jars.into_iter().chain([("data", "probe.sh"), ("data", "run.sh")]) {
         let path = FieldPath::from([field, file]);
         if original.at(&path).is_some() && patched.at(&path).and_then(Node::as_str).is_none_or(str::is_empty) {
             missing.push(format!("{field}[{file}]"));
@@ -33,7 +33,9 @@ pub(super) fn missing_parts(original: &Node, patched: &Node) -> Vec<String> {
     let (Some(original), Some(patched)) = (original.at(&path), patched.at(&path)) else { return missing };
     let volumes = own_volumes(original);
     for volume in &volumes {
-        if find_by_name(patched.items("volumes"), volume).is_none_or(|kept| kept.get("configMap").is_none()) {
+        if find_by_name(patched.items("volumes"), volume)
+            .is_none_or(|kept| count_config_maps(kept) < count_config_maps(volume))
+        {
             missing.push(format!("volumes[{}]", name(volume).unwrap_or_default()));
         }
     }
@@ -75,8 +77,14 @@ fn own_volumes(pod_spec: &Node) -> Vec<&Node> {
         // These volumes follow the user's, which can have the same prefix.
         own.extend(all.iter().rfind(|volume| name(volume).is_some_and(|name| name.starts_with(prefix))));
     }
-    own.retain(|volume| volume.get("configMap").is_some());
+    own.retain(|volume| count_config_maps(volume) > 0);
     own
+}
+
+/// Returns the number of ConfigMaps that a volume mounts.
+fn count_config_maps(volume: &Node) -> usize {
+    let sources = volume.get("projected").map_or(&[][..], |projected| projected.items("sources"));
+    sources.iter().chain([volume]).filter(|source| source.get("configMap").is_some()).count()
 }
 
 /// Restores the volumes and mounts of the agent and the ACL provider, and the agent's JVM option, in `patched`.

@@ -94,7 +94,7 @@ fn separate_jars_are_named_and_change_no_other_object() {
     let without_jars: String = embedded.split_inclusive("---\n").filter(|text| !text.contains("binaryData")).collect();
     assert_eq!(separate.stdout, without_jars);
     let jars = run(&["render", "--only", "agent", "-o", "name"], &[ACL, SEPARATE].concat()).stdout;
-    assert_eq!(jars.lines().count(), 2);
+    assert_eq!(jars.lines().count(), 3);
     for line in jars.lines() {
         assert!(separate.stderr.contains(line.strip_prefix("configmap/").unwrap()), "{}", separate.stderr);
     }
@@ -108,7 +108,9 @@ fn plan_reports_a_missing_or_pruned_jar() {
 
     let older = complete.replace("rocketmq-agent-", "rocketmq-agent-old").replace("-secrets-", "-secrets-old");
     let older = older.replace("rocketmq-topics-", "rocketmq-topics-old");
-    for old in [&cluster, &older] {
+    let without_second: String =
+        complete.split_inclusive("---\n").filter(|text| !text.contains("rmq-agent-2.jar")).collect();
+    for old in [&cluster, &older, &without_second] {
         assert!(plan(old, SEPARATE).stdout.starts_with("New Pods cannot start without this ConfigMap"));
     }
     assert!(plan(&(older + &jar), SEPARATE).stdout.starts_with("Brokers restart"));
@@ -131,9 +133,11 @@ fn no_patch_removes_a_jar_silently() {
     let broker = "kind: StatefulSet, component: broker";
     let container =
         |fields| format!("strategic: {{spec: {{template: {{spec: {{containers: [{{name: broker, {fields}}}]}}}}}}}}");
+    let drop_second_jar = "strategic: {spec: {template: {spec: {volumes: [{name: rmq-agent, projected: {sources: [{configMap: {name: a}}]}}]}}}}";
     for (target, patch, expected) in [
         (broker, container("args: [Main]"), "warning[RMQ068]: `rmq` restores"),
         (broker, container("command: [sh], args: [mqbroker]"), "warning[RMQ068]: Pods cannot work"),
+        (broker, drop_second_jar.to_owned(), "volumes[rmq-agent]"),
         (&jar, "merge: {binaryData: null}".to_owned(), "binaryData[rmq-agent.jar]"),
         ("kind: ConfigMap", "merge: {binaryData: null}".to_owned(), "applies only to the metadata"),
     ] {

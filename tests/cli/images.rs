@@ -94,7 +94,11 @@ fn the_build_context_has_the_jars_and_replaces_only_its_own_files() {
     assert_eq!(jar, include_bytes!("../../agent/rmq-agent.jar"));
     let manifests = rmq(["render", "--set", "agent.inImage=true"]).run().success();
     assert!(manifests.contains(&dir.read("image/version")));
-    for (variable, file) in [("RMQ_AGENT_SHA256", "image/rmq-agent.jar"), ("RMQ_ACL_SHA256", "image/rmq-acl.jar")] {
+    for (variable, file) in [
+        ("RMQ_AGENT_SHA256", "image/rmq-agent.jar"),
+        ("RMQ_AGENT_2_SHA256", "image/rmq-agent-2.jar"),
+        ("RMQ_ACL_SHA256", "image/rmq-acl.jar"),
+    ] {
         let hash = Sha256::digest(std::fs::read(dir.path().join(file)).unwrap());
         let hex = hash.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
         let (_, rest) = manifests.split_once(&format!("name: {variable}\n")).unwrap();

@@ -157,10 +157,10 @@ fn persistent_volumes_get_the_helm_keep_policy() {
     let count = |text: &str, needle: &str| text.matches(needle).count();
     let kept = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     let policies = count(&kept, "\n    helm.sh/resource-policy: keep\n");
-    // One volume for each of the three replicas in two broker groups. The two jars always have the policy.
-    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 8), "{kept}");
+    // One volume for each of the three replicas in two broker groups. The three jars always have the policy.
+    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 9), "{kept}");
     let without_helm = rmq(["post-render"]).stdin(cluster.replace(": Helm", ": rmq")).run().success();
-    assert_eq!(count(&without_helm, "resource-policy"), 2);
+    assert_eq!(count(&without_helm, "resource-policy"), 3);
 }
 
 #[test]

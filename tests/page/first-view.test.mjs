@@ -32,7 +32,7 @@ export const tests = {
   "the agent's base64 jar is folded in the viewer but kept in the text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    const row = page.getByRole("button", { name: /^ConfigMap rocketmq-agent-/ });
+    const row = page.getByRole("button", { name: /^ConfigMap rocketmq-agent-/ }).first();
     const label = `Manifest of ${await row.getAttribute("data-key")}`;
     await row.click();
     await waitForResult(page);

@@ -127,6 +127,17 @@ fn a_new_agent_build_only_restarts_pods() {
     }
 }
 
+#[test]
+fn a_volume_with_half_of_the_agent_is_reported_as_unassessed() {
+    let old = render("");
+    let first = old.lines().find(|line| line.contains("   name: rocketmq-agent-")).unwrap();
+    let item = old.lines().find(|line| line.ends_with("- configMap:")).unwrap();
+    for suffix in ["", "-2"] {
+        let new = apply_replacements(&old, &[(&format!("{item}\n{first}{suffix}\n"), "")]);
+        assert!(!assess(&old, &new).not_assessed.is_empty(), "{suffix}");
+    }
+}
+
 /// Each edit is an `(old, new)` text replacement in the default manifests.
 #[test]
 fn edits_that_break_the_agent_are_reported_as_unassessed() {

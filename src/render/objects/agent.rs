@@ -1,4 +1,4 @@
-//! The ConfigMap with the Java agent (`agent/`), and how containers mount and run it.
+//! The ConfigMaps with the Java agent (`agent/`), and how containers mount and run it.
 
 use std::sync::LazyLock;
 
@@ -13,7 +13,7 @@ use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::k8s::{digest, pruning};
 use crate::render::Component;
-use crate::render::subtree::mapping;
+use crate::render::subtree::{mapping, sequence};
 use crate::values::Mode;
 use crate::yaml;
 
@@ -21,24 +21,33 @@ pub(in crate::render) const TEMPLATE: &str = "agent.yaml.j2";
 
 pub(super) static JAR: &[u8] = include_bytes!("../../../agent/rmq-agent.jar");
 pub(super) const JAR_SHA256: &str = env!("AGENT_JAR_SHA256");
+pub(super) static SECOND_JAR: &[u8] = include_bytes!("../../../agent/rmq-agent-2.jar");
+pub(super) const SECOND_JAR_SHA256: &str = env!("AGENT_2_JAR_SHA256");
 pub(super) static RUN_SCRIPT: &str = include_str!("../../../agent/scripts/run.sh");
 pub(super) static PROBE_SCRIPT: &str = include_str!("../../../agent/scripts/probe.sh");
 
 /// The maximum heap of agent commands that read the metadata of all topics. The JVM commits only the memory it uses.
 pub(super) const LARGE_HEAP_MIB: u64 = 256;
 
-/// The hash of the jar and its scripts.
+/// The hash of the jars and the scripts.
 pub(super) static CONTENT_HASH: LazyLock<String> =
-    LazyLock::new(|| digest::hex([JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()));
+    LazyLock::new(|| digest::hex([JAR_SHA256, SECOND_JAR_SHA256, RUN_SCRIPT, PROBE_SCRIPT].join("\0").as_bytes()));
 
-/// Renders the ConfigMap with the Java agent's jar and scripts, if any Pod mounts it.
+/// Renders the ConfigMaps with the Java agent's jars and scripts, if any Pod mounts them.
+///
+/// A single ConfigMap would not fit into the annotation of `kubectl apply`, which holds 256 KiB.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if cluster.has_jars_in_image() || !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
-    let meta = jar_metadata(cluster, config_map_name(cluster), JAR_SHA256);
+    let [first, second] = config_map_names(cluster);
+    let meta = jar_metadata(cluster, first, JAR_SHA256);
     let context = context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, sha256 => JAR_SHA256 };
-    renderer.emit_with_jar(object(TEMPLATE, meta, context), naming::AGENT_JAR, JAR)
+    renderer.emit_with_jar(object(TEMPLATE, meta, context), naming::AGENT_JAR, JAR)?;
+
+    let meta = jar_metadata(cluster, second, SECOND_JAR_SHA256);
+    let context = context! { run => (), sha256 => SECOND_JAR_SHA256 };
+    renderer.emit_with_jar(object(TEMPLATE, meta, context), naming::SECOND_AGENT_JAR, SECOND_JAR)
 }
 
 /// Returns the metadata of a ConfigMap with a jar from `agent/`. The annotations say how to verify the jar.
@@ -59,16 +68,18 @@ pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Met
     meta
 }
 
-/// Returns the name of the agent's ConfigMap, which includes a hash of the jar and its scripts.
-fn config_map_name(cluster: &Cluster) -> String {
-    naming::agent_config_map(&cluster.release.name, &CONTENT_HASH)
+/// Returns the names of the agent's ConfigMaps, which include a hash of the jars and the scripts.
+fn config_map_names(cluster: &Cluster) -> [String; 2] {
+    let first = naming::agent_config_map(&cluster.release.name, &CONTENT_HASH);
+    let second = naming::second_agent_config_map(&first);
+    [first, second]
 }
 
 /// Returns the agent's volume, if the Pods of a role need it.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     (cluster.mounts_agent(role) && !cluster.has_jars_in_image()).then(|| {
-        let source = mapping([("name", config_map_name(cluster).into())]);
-        mapping([("name", cluster.agent_volume(role).into()), ("configMap", source)])
+        let sources = config_map_names(cluster).map(|name| mapping([("configMap", mapping([("name", name.into())]))]));
+        mapping([("name", cluster.agent_volume(role).into()), ("projected", mapping([("sources", sequence(sources))]))])
     })
 }
 

@@ -29,6 +29,7 @@ pub(super) fn init_container(cluster: &Cluster, role: Role) -> Option<yaml::Valu
         .set("RMQ_AGENT_VERSION", &VERSION)
         .set("RMQ_ACL_JAR", &acl_provider::jar_path(cluster))
         .set("RMQ_AGENT_SHA256", agent::JAR_SHA256)
+        .set("RMQ_AGENT_2_SHA256", agent::SECOND_JAR_SHA256)
         .set("RMQ_ACL_SHA256", acl_provider::JAR_SHA256);
     Some(pod::script_container(cluster, IMAGE_CHECK_CONTAINER, scripts::IMAGE_CHECK, env, Vec::new()))
 }

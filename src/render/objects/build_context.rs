@@ -2,7 +2,7 @@
 
 use super::agent_image::VERSION;
 use super::{acl_provider, agent};
-use crate::cluster::naming::{ACL_PROVIDER_JAR, AGENT_DIR, AGENT_JAR};
+use crate::cluster::naming::{ACL_PROVIDER_JAR, AGENT_DIR, AGENT_JAR, SECOND_AGENT_JAR};
 use crate::cluster::{Cluster, image_reference};
 use crate::rocketmq::Image;
 
@@ -10,7 +10,7 @@ use crate::rocketmq::Image;
 pub(crate) struct BuildContext {
     pub(crate) dockerfile: String,
     /// The name and the content of each file that the Dockerfile copies.
-    pub(crate) files: [(&'static str, &'static [u8]); 5],
+    pub(crate) files: [(&'static str, &'static [u8]); 6],
     /// A name for the built image. Its tag changes with the files.
     pub(crate) image: String,
 }
@@ -25,12 +25,13 @@ impl BuildContext {
         let target = quote_for_dockerfile(&acl_provider::jar_path(cluster));
         // Without `--chmod`, a strict umask would make the files unreadable for RocketMQ's user.
         let dockerfile = format!(
-            "{marker}\nFROM {base}\nCOPY --chmod=755 {AGENT_JAR} run.sh probe.sh version {AGENT_DIR}/\n\
+            "{marker}\nFROM {base}\nCOPY --chmod=755 {AGENT_JAR} {SECOND_AGENT_JAR} run.sh probe.sh version {AGENT_DIR}/\n\
              COPY --chmod=755 [\"{ACL_PROVIDER_JAR}\", {target}]\n"
         );
 
         let files = [
             (AGENT_JAR, agent::JAR),
+            (SECOND_AGENT_JAR, agent::SECOND_JAR),
             (ACL_PROVIDER_JAR, acl_provider::JAR),
             ("run.sh", agent::RUN_SCRIPT.as_bytes()),
             ("probe.sh", agent::PROBE_SCRIPT.as_bytes()),

@@ -354,8 +354,12 @@ spec:
         emptyDir:
           sizeLimit: 256Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-administrator
         secret:
           secretName: rocketmq-admin
@@ -807,8 +811,12 @@ spec:
         emptyDir:
           sizeLimit: 256Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-administrator
         secret:
           secretName: rocketmq-admin
@@ -876,10 +884,35 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
   # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000-2
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-agent-2.jar: ""
 ---
 # Source: rmq/templates/acl-provider.yaml.j2
 apiVersion: v1
@@ -1051,8 +1084,12 @@ spec:
         emptyDir:
           sizeLimit: 16Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-administrator
         secret:
           secretName: rocketmq-admin
@@ -1806,8 +1843,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-acl
         configMap:
           name: rocketmq-acl-0000000000
@@ -2534,8 +2575,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
 ---
 # Source: rmq/templates/topic-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -2737,8 +2782,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -2978,8 +3027,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
 ---
 # Source: rmq/templates/network-policy.yaml.j2
 apiVersion: networking.k8s.io/v1

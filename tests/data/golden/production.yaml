@@ -291,8 +291,12 @@ spec:
         secret:
           secretName: rocketmq-tls
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -657,8 +661,12 @@ spec:
         secret:
           secretName: rocketmq-tls
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -731,10 +739,35 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
   # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000-2
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-agent-2.jar: ""
 ---
 # Source: rmq/templates/acl-provider.yaml.j2
 apiVersion: v1
@@ -915,8 +948,12 @@ spec:
         emptyDir:
           sizeLimit: 16Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -1591,8 +1628,12 @@ spec:
         secret:
           secretName: rocketmq-tls
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-acl
         configMap:
           name: rocketmq-acl-0000000000
@@ -2058,8 +2099,12 @@ spec:
         secret:
           secretName: rocketmq-tls
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: rmq-acl
         configMap:
           name: rocketmq-acl-0000000000
@@ -2903,8 +2948,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -3123,8 +3172,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls
@@ -3385,8 +3438,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
       - name: ca-for-tls-verify
         secret:
           secretName: rocketmq-tls

@@ -324,8 +324,12 @@ spec:
         emptyDir:
           sizeLimit: 256Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
 ---
 # Source: rmq/templates/disruption-budget.yaml.j2
 apiVersion: policy/v1
@@ -371,10 +375,35 @@ data:
   probe.sh: ""
   run.sh: ""
 binaryData:
-  # The rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
   # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
   # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
   rmq-agent.jar: ""
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000-2
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "4.9.7"
+  annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+binaryData:
+  # One half of the rmq agent: failover, readiness and topic creation. It also runs inside the JVMs of the servers.
+  # SHA-256: "0000000000000000000000000000000000000000000000000000000000000000"
+  # To rebuild it byte for byte, run `cargo xtask agent` in the rmq repository.
+  rmq-agent-2.jar: ""
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -996,8 +1025,12 @@ spec:
         emptyDir:
           sizeLimit: 256Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1709,8 +1742,12 @@ spec:
         emptyDir:
           sizeLimit: 16Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2
 ---
 # Source: rmq/templates/topic-sync-deployment.yaml.j2
 apiVersion: apps/v1
@@ -1818,5 +1855,9 @@ spec:
         emptyDir:
           sizeLimit: 16Mi
       - name: rmq-agent
-        configMap:
-          name: rocketmq-agent-0000000000
+        projected:
+          sources:
+          - configMap:
+              name: rocketmq-agent-0000000000
+          - configMap:
+              name: rocketmq-agent-0000000000-2

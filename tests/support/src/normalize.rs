@@ -6,7 +6,9 @@ const HASH_PREFIXES: [(&str, usize); 4] = [("-agent-", 10), ("-acl-", 10), ("-to
 /// The annotation and the comment with a jar's hash. Each line is replaced whole: its quoting depends on the hash.
 const CHECKSUM_LINES: [&str; 2] = ["    rmq.dev/agent-sha256: ", "  # SHA-256: "];
 
-/// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
+const FILE_KEYS: [&str; 5] = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: ", "rmq-agent-2.jar: ", "rmq-acl.jar: "];
+
+/// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMaps. Manifests stay valid.
 pub fn mask_agent_build(text: &str) -> String {
     zero_name_hashes(mask_agent_files_and_checksum(text))
 }
@@ -19,8 +21,7 @@ fn mask_agent_files_and_checksum(text: &str) -> String {
         let can_continue_file = line.starts_with("    ") || line == "\n";
         is_in_file = is_in_file && can_continue_file;
         let starts_file = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
-        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: ", "rmq-acl.jar: "].into_iter().find(starts_file)
-        {
+        if let Some(name) = FILE_KEYS.into_iter().find(starts_file) {
             out.extend(["  ", name, "\"\"\n"]);
             is_in_file = true;
         } else if let Some(start) = CHECKSUM_LINES.into_iter().find(|start| line.starts_with(start)) {

@@ -7,14 +7,6 @@ use anyhow::{Context, Result, ensure};
 use crate::project;
 use crate::{compile, pack, zip};
 
-/// Builds a jar and returns its bytes.
-type BuildJar = fn() -> Result<Vec<u8>>;
-
-/// The file name and build function of each jar. The status collector has its own jar, because any change to the
-/// agent's jar restarts all brokers.
-const JARS: [(&str, BuildJar); 3] =
-    [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector), ("rmq-acl.jar", build_acl_provider)];
-
 /// The two entry classes, and the interface that their class loaders share. All others are packed.
 const OUTER_CLASS_PATHS: [&str; 3] =
     ["dev/rmq/agent/Launcher.class", "dev/rmq/store/GuardLoader.class", "dev/rmq/agent/ha/Relay.class"];
@@ -27,6 +19,7 @@ const AGENT_MANIFEST: &str = "\
 Manifest-Version: 1.0
 Main-Class: dev.rmq.agent.Launcher
 Premain-Class: dev.rmq.agent.Launcher
+Class-Path: rmq-agent-2.jar
 ";
 
 const COLLECTOR_MANIFEST: &str = "\
@@ -36,8 +29,7 @@ Main-Class: dev.rmq.agent.status.Collector
 
 /// Builds each jar and writes it only if it changed, because any write makes cargo rebuild `rmq`.
 pub fn update_committed_jars() -> Result<()> {
-    for (name, build) in JARS {
-        let jar = build()?;
+    for (name, jar) in build_jars()? {
         let path = project::agent_path(name);
         let is_current = std::fs::read(&path).is_ok_and(|committed| committed == jar);
         if !is_current {
@@ -50,16 +42,29 @@ pub fn update_committed_jars() -> Result<()> {
 
 /// Fails unless each committed jar equals a fresh build.
 pub fn verify_committed_jars() -> Result<()> {
-    for (name, build) in JARS {
+    for (name, jar) in build_jars()? {
         let committed =
             std::fs::read(project::agent_path(name)).with_context(|| format!("cannot read agent/{name}"))?;
-        ensure!(committed == build()?, "agent/{name} differs from a build of agent/src: run `cargo xtask agent`");
+        ensure!(committed == jar, "agent/{name} differs from a build of agent/src: run `cargo xtask agent`");
     }
     Ok(())
 }
 
-/// Builds the agent's jar. Its ConfigMap must fit into the annotation of `kubectl apply`, which holds 256 KiB.
-fn build_agent() -> Result<Vec<u8>> {
+/// Returns the file name and the bytes of each jar. The status collector has its own jar, because any change to the
+/// agent's jars restarts all brokers.
+fn build_jars() -> Result<[(&'static str, Vec<u8>); 4]> {
+    let [first, second] = build_agent()?;
+    Ok([
+        ("rmq-agent.jar", first),
+        ("rmq-agent-2.jar", second),
+        ("rmq-collector.jar", build_collector()?),
+        ("rmq-acl.jar", build_acl_provider()?),
+    ])
+}
+
+/// Builds the agent as two jars of similar size. The ConfigMap of each must fit into the annotation of
+/// `kubectl apply`, which holds 256 KiB.
+fn build_agent() -> Result<[Vec<u8>; 2]> {
     let mut entries = class_entries(compile::compile_agent_classes)?;
     entries.extend(class_entries(compile::compile_replication_guard_classes)?);
     entries.sort();
@@ -70,8 +75,10 @@ fn build_agent() -> Result<Vec<u8>> {
     let mut outer = vec![manifest_entry(AGENT_MANIFEST)];
     outer.extend(entry_classes);
     outer.push((GUARD_SERVICE_PATH.to_owned(), b"dev.rmq.store.GuardLoader\n".to_vec()));
-    outer.extend(pack::pack(&others)?.map(|(extension, bytes)| (format!("dev/rmq/agent/classes.{extension}"), bytes)));
-    zip::build_archive(&outer)
+    let packed = pack::pack(&others)?.map(|(extension, bytes)| (format!("dev/rmq/agent/classes.{extension}"), bytes));
+    let [files @ .., tail] = packed;
+    outer.extend(files);
+    Ok([zip::build_archive(&outer)?, zip::build_archive(&[tail])?])
 }
 
 fn build_collector() -> Result<Vec<u8>> {

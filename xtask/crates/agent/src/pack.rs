@@ -30,14 +30,17 @@ struct Packer<'a> {
 }
 
 /// Packs pairs of file name and contents. Returns the extension and the contents of each packed file.
-pub fn pack(classes: &[(String, Vec<u8>)]) -> Result<[(&'static str, Vec<u8>); 4]> {
+///
+/// The last file, `tail`, continues `rest`. When compressed, it is about as large as all other files together.
+pub fn pack(classes: &[(String, Vec<u8>)]) -> Result<[(&'static str, Vec<u8>); 5]> {
     let mut packer = Packer::default();
     push_number(&mut packer.rest, classes.len())?;
     for (name, class) in classes {
         packer.add_string(name.as_bytes())?;
         packer.add_class(class).with_context(|| format!("cannot pack {name}"))?;
     }
-    Ok([("text", packer.text), ("index", packer.index), ("pool", packer.pool), ("rest", packer.rest)])
+    let tail = packer.rest.split_off(packer.rest.len() / 12);
+    Ok([("text", packer.text), ("index", packer.index), ("pool", packer.pool), ("rest", packer.rest), ("tail", tail)])
 }
 
 impl<'a> Packer<'a> {

@@ -5,6 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,8 +17,9 @@ import java.util.Map;
 /**
  * The jar's entry point. It unpacks all other classes, which xtask/crates/agent/src/pack.rs packs.
  *
- * <p>Packed classes are much smaller, and every rendered manifest and the web UI contain the jar.
- * Only {@link #loadWithServerClasses} lets them see RocketMQ's classes.
+ * <p>Packed classes are much smaller, and every rendered manifest and the web UI contain them. Half
+ * of their bytes are in rmq-agent-2.jar, which the manifest's {@code Class-Path} names. Only {@link
+ * #loadWithServerClasses} lets them see RocketMQ's classes.
  */
 public final class Launcher extends ClassLoader {
     private static final int STRING_TAG = 1;
@@ -35,10 +38,10 @@ public final class Launcher extends ClassLoader {
 
     private Launcher(ClassLoader parent) throws IOException {
         super(parent);
-        text = open("text");
-        index = open("index");
-        pool = open("pool");
-        rest = open("rest");
+        text = buffered(open("text"));
+        index = buffered(open("index"));
+        pool = buffered(open("pool"));
+        rest = buffered(new SequenceInputStream(open("rest"), open("tail")));
         for (int remaining = rest.readUnsignedShort(); remaining > 0; remaining--) {
             String name = new String(readString(pool.readByte()), StandardCharsets.UTF_8);
             classes.put(name, unpackClass());
@@ -85,10 +88,16 @@ public final class Launcher extends ClassLoader {
         return strings.get(tag == NEW_STRING_TAG ? strings.size() - 1 : index.readUnsignedShort());
     }
 
-    private static DataInputStream open(String extension) {
-        return new DataInputStream(
-                new BufferedInputStream(
-                        Launcher.class.getResourceAsStream("classes." + extension)));
+    private static InputStream open(String extension) throws IOException {
+        InputStream input = Launcher.class.getResourceAsStream("classes." + extension);
+        if (input == null) {
+            throw new IOException("rmq-agent.jar needs rmq-agent-2.jar in the same directory");
+        }
+        return input;
+    }
+
+    private static DataInputStream buffered(InputStream input) {
+        return new DataInputStream(new BufferedInputStream(input));
     }
 
     private static byte[] read(DataInputStream input, int length) throws IOException {

@@ -245,7 +245,7 @@ impl OnCall<'_> {
         self.traffic.record_fault("a replica and the proxies restart with incomplete agents")?;
         let [_, replica, _] = self.brokers()?;
         let on_delete = self.guide.shell.read_code_block(PODS, "step: on-delete")?;
-        let volume = json!({"name": "rmq-agent", "configMap": {"name": self.create_incomplete_agent()?}});
+        let volume = json!({"name": "rmq-agent", "projected": {"sources": self.create_incomplete_agent()?}});
         let incomplete_agent = json!({
             "target": {"kind": "Deployment", "name": "rocketmq-proxy"},
             "strategic": {"spec": {"template": {"spec": {"volumes": [volume]}}}},
@@ -278,8 +278,8 @@ impl OnCall<'_> {
             .map(drop)
     }
 
-    /// Creates a copy of the agent's ConfigMap whose jar lacks the class `LostReceipts`, and returns its name.
-    fn create_incomplete_agent(&self) -> Result<&'static str> {
+    /// Creates a copy of the agent's first ConfigMap that lacks the class `LostReceipts`. Returns the volume's sources.
+    fn create_incomplete_agent(&self) -> Result<serde_json::Value> {
         const NAME: &str = "incomplete-agent";
         const JAR: &str = "rmq-agent.jar";
         // This entry has the file names of the packed classes.
@@ -298,8 +298,9 @@ impl OnCall<'_> {
         fs::write(dir.join(ENTRY), text)?;
         run_jar("uf")?;
         config_map["binaryData"][JAR] = BASE64_STANDARD.encode(fs::read(dir.join(JAR))?).into();
+        let second = format!("{}-2", config_map["metadata"]["name"].as_str().unwrap_or_default());
         config_map["metadata"] = json!({"name": NAME, "namespace": NAMESPACE});
         self.release.testbed.client().create(&config_map)?;
-        Ok(NAME)
+        Ok(json!([{"configMap": {"name": NAME}}, {"configMap": {"name": second}}]))
     }
 }

@@ -167,9 +167,9 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
     Ok(())
 }
 
-/// Returns true for the ConfigMap of the agent or of the ACL provider. Each name ends in a hash of ten digits.
+/// Returns true for a ConfigMap of the agent or of the ACL provider. Each name has a hash of ten digits.
 fn is_jar(kind_and_name: &str) -> bool {
-    let mut words = kind_and_name.rsplit('-');
+    let mut words = kind_and_name.strip_suffix("-2").unwrap_or(kind_and_name).rsplit('-');
     kind_and_name.starts_with("ConfigMap ")
         && words.next().is_some_and(|hash| hash.len() == 10)
         && matches!(words.next(), Some("agent" | "acl"))
