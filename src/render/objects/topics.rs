@@ -84,6 +84,12 @@ fn declarations(cluster: &Cluster, topics: &Topics) -> Vec<String> {
     lines.extend(test_groups.map(|sample| format!("group {}", sample.name)));
     lines.extend(topics.absent_topics.iter().map(|name| format!("absent topic {name}")));
     lines.extend(topics.absent_groups.iter().map(|name| format!("absent group {name}")));
+    // The Job's name ignores the order, but its arguments are immutable. Without the agent, an existing Job can have
+    // this name and the order of the values.
+    if cluster.has_agent() {
+        let is_group = |line: &str| line.trim_start_matches("absent ").starts_with("group ");
+        lines.sort_by_cached_key(|line| (line.starts_with("absent "), is_group(line), line.clone()));
+    }
     lines
 }
 
