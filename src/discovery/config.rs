@@ -280,7 +280,7 @@ impl ConfigText {
     }
 
     /// Returns the value of a key. The last entry wins, as in RocketMQ.
-    fn get(&self, key: &str) -> Option<String> {
+    pub(crate) fn get(&self, key: &str) -> Option<String> {
         match self.content() {
             ParsedContent::Properties(settings) => {
                 settings.iter().rev().find(|setting| setting.key == key).map(|setting| setting.value.clone())

@@ -3,6 +3,7 @@
 //! | name | for |
 //! |---|---|
 //! | `user/NAME`, `topic/NAME`, `group/NAME` | everything that happens to this ACL user, topic or consumer group |
+//! | `transient/PREFIX` | an added or removed prefix of `transientGroups` |
 //! | `KIND/NAME/FIELD` | one changed field or config key of an object |
 //! | `KIND/NAME/SEVERITY-HASH`, `cluster/SEVERITY-HASH` | one effect that no single field causes; the hash is of its message |
 //!

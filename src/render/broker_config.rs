@@ -6,10 +6,10 @@ use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::access_control::{PROVIDER_CLASS, PROVIDER_KEY};
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::config::MIXED_TOPICS_KEY;
-use crate::cluster::consumer_groups::{AUTO_CREATE_KEY, GROUPS_FILE, GROUPS_FILE_KEY};
+use crate::cluster::consumer_groups::{AUTO_CREATE_KEY, GROUPS_FILE_KEY, groups_file_path};
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::retention::{BATCH_KEY, RESERVED_HOURS_KEY, Retention, STOCK_CLEANER_OFF};
-use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role, naming};
+use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
 use crate::rocketmq::timer::TimerConfig;
@@ -119,8 +119,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
     }
     if cluster.keeps_unconsumed() {
         settings.insert(RESERVED_HOURS_KEY.to_owned(), Retention::new(cluster).hours.to_string());
-        // The kubelet updates this mount. The copy that is merged with Secrets is made only at startup.
-        settings.insert(GROUPS_FILE_KEY.to_owned(), format!("{}/{GROUPS_FILE}", naming::CONFIG_DIR));
+        settings.insert(GROUPS_FILE_KEY.to_owned(), groups_file_path());
         settings.extend(STOCK_CLEANER_OFF.map(|(key, value)| (key.to_owned(), value.to_owned())));
     }
     settings

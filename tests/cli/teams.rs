@@ -129,6 +129,7 @@ fn ci_judges_ten_pull_requests() {
         |from: &str, to: &str| format!("sed 's/{from}/{to}/' teams/billing.yaml > new; mv new teams/billing.yaml");
     let no_users = teams::TEAMS.map(|team| format!("{team}: null")).join(", ");
     let offboard = "rm teams/search.yaml";
+    let delete_group = add("groups: {search-workers: {absent: true}}");
     let shorten = add("broker: {config: {fileReservedTime: 24}}");
 
     let checkout = Checkout::new();
@@ -144,13 +145,26 @@ fn ci_judges_ten_pull_requests() {
         ),
         (add(&format!("acl: {{users: {{{no_users}}}}}")), 1, "--accept user/billing --accept user/catalog"),
         // The names in accepted.txt are those of earlier pull requests.
-        (offboard.to_owned(), 1, "--accept client/search --accept user/search\n"),
-        (format!("{offboard}; printf 'user/search\\r\\n' >> accepted.txt"), 1, "\n  --accept client/search\n"),
-        (format!("{offboard}; printf 'user/search\\nclient/search # left\\n' >> accepted.txt"), 0, "user search"),
+        (offboard.to_owned(), 1, "--accept client/search --accept group/search-workers --accept user/search\n"),
+        (
+            format!("{offboard}; printf 'user/search\\r\\ngroup/search-workers\\n' >> accepted.txt"),
+            1,
+            "\n  --accept client/search\n",
+        ),
+        (format!("{offboard}; printf 'user/search\\nclient/search # left\\n' >> accepted.txt"), 1, "absent: true"),
+        (
+            format!(
+                "{offboard}; {delete_group}; printf 'user/search\\nclient/search\\ngroup/search-workers' >> accepted.txt"
+            ),
+            0,
+            "`search-workers` is deleted",
+        ),
         (shorten.clone(), 1, "--accept retention\n"),
         (format!("{shorten}; echo retention >> accepted.txt"), 0, "Accepted: retention"),
         (add("topics: {billing-events: {type: fifo}}"), 0, "mqadmin updateTopic"),
-        (add("groups: {billing-workers: null}"), 0, "absent: true"),
+        // A rule still declares the group.
+        (add("groups: {billing-workers: null}"), 0, ""),
+        (add("transientGroups: {billing-cache-*: {}}"), 1, "--accept transient/billing-cache-\n"),
         (add("topics: {unused: {absent: true}}"), 1, "--accept topic/unused\n"),
     ] {
         let output = checkout.pull_request(&change);

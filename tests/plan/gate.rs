@@ -233,8 +233,8 @@ fn a_lost_or_dangerous_right_of_a_user_fails() {
             (all, &shop("topic: orders", "topic: 'orders*'"), ""),
             (all, &shop("{topic: orders}", "{topic: orders}, {topic: '%DLQ%shop-readers'}"), ""),
             (all, &shop("group: shop-readers", "group: shop-readers, allow: sub"), ""),
-            (all, &users(&[BILLING, OPS]), "user/shop"),
-            (all, &users(&[]), "user/billing user/ops user/shop"),
+            (all, &users(&[BILLING, OPS]), "group/shop-readers user/shop"),
+            (all, &users(&[]), "group/shop-readers user/billing user/ops user/shop"),
         ],
     );
 
@@ -308,7 +308,7 @@ fn the_pull_requests_of_a_shared_cluster_get_their_verdicts() {
             (old, onboarded, ""),
             (old, wildcard, "user/ads"),
             (old, "{acl: {users: []}}", "user/billing user/search"),
-            (old, &teams(&["billing"]).to_string(), "client/search user/search"),
+            (old, &teams(&["billing"]).to_string(), "client/search group/search-workers user/search"),
             (old, "{broker: {config: {fileReservedTime: 24}}}", "retention"),
         ],
     );

@@ -7,6 +7,7 @@ mod access_model;
 mod agent;
 #[cfg(feature = "cli")]
 mod command;
+mod consumer_groups;
 mod findings;
 mod gate;
 mod live;

@@ -69,7 +69,13 @@ fn each_change_is_applied_or_has_its_command() {
             Some(Orphaned),
             &["deleteTopic -c DefaultCluster --topic=-a", "deleteTopic -c DefaultCluster -t b"],
         ),
-        ("", &(topic("") + &group("")), &topic(""), Some(Orphaned), &["deleteSubGroup -c DefaultCluster -g g -r true"]),
+        (
+            "broker: {deleteUnconsumed: true}\n",
+            &(topic("") + &group("")),
+            &topic(""),
+            Some(Orphaned),
+            &["deleteSubGroup -c DefaultCluster -g g -r true"],
+        ),
         (
             NO_AGENT,
             &group("ordered: true, retryMaxTimes: 3"),

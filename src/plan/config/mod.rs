@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::comparison::{ObjectPair, ObjectVersion};
 use super::diff::{Change, format_change};
+use super::topics::transient;
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, reported_elsewhere_if, unknown};
 use super::workload::Context;
@@ -220,6 +221,8 @@ fn assess_setting(
         return (key.to_owned(), Verdict::Harmless(SAME_VALUE));
     } else if values.iter().flatten().all(|value| (key, value.as_str()) == GUARD_MARKER) {
         Verdict::Harmless("it only tells `rmq status` to expect the replication guard")
+    } else if let Some(verdict) = transient::assess_key(context, key, &values) {
+        verdict
     } else if is_ignored && is_unset_in_new {
         Verdict::Harmless("this RocketMQ version does not read the key")
     } else if is_ignored {
@@ -282,7 +285,7 @@ pub(super) fn assess_file(
     change: &Change<'_>,
     transition: &Transition<'_>,
 ) -> Vec<(String, Verdict)> {
-    if let Some(verdict) = agent::assess_script(pair, name) {
+    if let Some(verdict) = agent::assess_script(pair, name).or_else(|| transient::assess_file(pair, name, change)) {
         return vec![(change.text(), verdict)];
     }
     let verdict = match (find_file(&pair.old, name), find_file(&pair.new, name)) {

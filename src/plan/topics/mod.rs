@@ -4,6 +4,7 @@
 
 mod commands;
 mod declarations;
+pub(super) mod transient;
 
 use serde_json::Value;
 
@@ -21,6 +22,7 @@ use crate::diagnostic::{Message, msg};
 use crate::discovery::agent;
 use commands::Commands;
 use declarations::{Declaration, Declarations, container, lines, release};
+use transient::Policies;
 
 pub(super) const ONLY_APPLIES_DECLARATIONS: &str = "the Job only applies the declared topics and groups";
 
@@ -108,10 +110,15 @@ pub(super) fn record_sync_changes<'a, 'b>(
 pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let (old, new, nothing) =
         (declarations::read(comparison.old), declarations::read(comparison.new), Declarations::default());
+    let (policies, no_cleaner) = (Policies::read(comparison), Policies::default());
+    for (release, policies) in &policies {
+        policies.record_changes(new.get(release).unwrap_or(&nothing), collector);
+    }
     for release in new.keys().chain(old.keys().filter(|release| !new.contains_key(*release))) {
         let [old, new] = [&old, &new].map(|side| side.get(release).unwrap_or(&nothing));
         let job = if new.source.is_null() { &old.source } else { &new.source };
-        let mut change = ReleaseChange { old, new, commands: Commands::new(comparison.new, job), collector };
+        let policies = policies.get(release).unwrap_or(&no_cleaner);
+        let mut change = ReleaseChange { old, new, policies, commands: Commands::new(comparison.new, job), collector };
         change.record_entries();
         change.record_finished_job(comparison);
     }
@@ -134,6 +141,7 @@ pub(super) fn has_fifo_topic(comparison: &Comparison<'_>) -> bool {
 struct ReleaseChange<'a> {
     old: &'a Declarations,
     new: &'a Declarations,
+    policies: &'a Policies,
     commands: Commands,
     collector: &'a mut EffectCollector,
 }
@@ -177,6 +185,8 @@ impl ReleaseChange<'_> {
         let name = name_of(subject);
         let (message, command) = if subject.starts_with("topic ") {
             (msg!("Topic `{}` remains on the brokers: omission never deletes", name), self.commands.delete_topic(name))
+        } else if let Some(verdict) = self.policies.assess_omission(name) {
+            return verdict;
         } else {
             let message = msg!("Consumer group `{}` remains on the brokers: omission never deletes", name);
             (message, self.commands.delete_group(name))
