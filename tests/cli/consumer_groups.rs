@@ -1,8 +1,10 @@
 //! Which consumer groups the values declare, and `transientGroups`.
 
 use serde_json::Value;
+use support::TempDir;
 
 use crate::layers::run_verbose as run;
+use crate::rmq;
 
 fn objects(files: &[&str], kind: &str) -> Vec<Value> {
     let list: Value = serde_json::from_str(&run("render -o json", files).success()).unwrap();
@@ -71,11 +73,19 @@ acl:
 
 #[test]
 fn a_rule_declares_the_group_that_it_names() {
-    assert_eq!(created_groups(TEAM), ["cache-warmer ordered", "billing", "cache-audit", "search"]);
+    assert_eq!(created_groups(TEAM), ["billing", "cache-audit", "cache-warmer ordered", "search"]);
     let rules = "users: [{name: shop, rules: [{topic: orders}, {group: workers}]}]";
     assert_eq!(created_groups(&format!("acl: {{{rules}}}")), ["workers"]);
     assert_eq!(created_groups(&format!("acl: {{enabled: false, {rules}}}")), [""; 0]);
     assert_eq!(created_groups(&format!("acl: {{{}}}", rules.replace("workers", &"w".repeat(121)))), [""; 0]);
+}
+
+/// A Job is immutable, and the order of its arguments does not change its name.
+#[test]
+fn the_job_is_the_same_however_the_values_order_and_declare_its_entries() {
+    let user = "acl: {users: {u: {rules: [{topic: '*'}, {group: a}]}}}";
+    let in_groups = objects(&[user, "{topics: [{name: s}, {name: t}], groups: [{name: a}, {name: b}]}"], "Job");
+    assert_eq!(in_groups, objects(&[user, "{topics: [{name: t}, {name: s}], groups: [{name: b}]}"], "Job"));
 }
 
 #[test]
@@ -101,6 +111,32 @@ fn a_change_of_the_list_restarts_no_pod() {
 fn maps_of_several_files_add_up() {
     let files = ["transientGroups: {b*: {}, c: {}}", "transientGroups: {a: {}}", "transientGroups: {c: null}"];
     assert_eq!(broker_files(&files)["consumer-groups"], "transient a\ntransient b*\n");
+}
+
+#[test]
+fn the_production_gate_rejects_automatic_creation_only_with_the_cleaner() {
+    let production = include_str!("../../examples/production.yaml");
+    let on = "broker: {config: {autoCreateSubscriptionGroup: true}}";
+    let unchecked = on.replace("config", "configUnchecked");
+    for (layers, count) in
+        [(&[][..], 0), (&[on], 1), (&[&unchecked], 1), (&[on, "broker: {deleteUnconsumed: true}"], 0)]
+    {
+        let files = [&[production], layers].concat();
+        let manifests = TempDir::new().with_file("manifests.yaml", &run("render", &files).stdout);
+        let of_manifests = rmq(["lint", "--production", "manifests.yaml"]).current_dir(manifests.path()).run();
+        for output in [run("lint --production", &files), of_manifests] {
+            assert_eq!(output.stdout.matches("error[RMQ347]").count(), count, "{layers:?}\n{}", output.transcript());
+        }
+    }
+
+    let files = broker_files(&[production]);
+    let config = files["rocketmq-broker-1.conf"].as_str().unwrap();
+    for (line, code) in [("autoCreateSubscriptionGroup=", "RMQ347"), ("rmqConsumerGroups=", "RMQ088")] {
+        let data = serde_json::json!({"rocketmq-broker-1.conf": config.replace(line, "#")});
+        let patch = format!("patches: [{{target: {{kind: ConfigMap, component: broker}}, merge: {{data: {data}}}}}]");
+        let output = run("lint --production", &[production, &patch]);
+        assert!(output.stdout.contains(&format!("error[{code}]")), "{}", output.transcript());
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::discovery::Inventory;
 use crate::k8s::json::{ABSENT, Lookup};
-use crate::lint::rules::heap_above_request;
+use crate::lint::rules::{groups_by_mistake, heap_above_request};
 use crate::load::rendered;
 use crate::render::{self, Rendered, patch};
 use crate::values::Loaded;
@@ -56,6 +56,7 @@ pub(super) enum WeaknessKind {
     Monitoring,
     Version,
     Durability,
+    Groups,
     Availability,
     Memory,
     Unknown,
@@ -104,6 +105,10 @@ impl Weakness {
             WeaknessKind::Durability => (
                 code::PRODUCTION_MESSAGE_LOSS,
                 msg!("`{}` in {} weakens a protection against message loss", subject, object),
+            ),
+            WeaknessKind::Groups => (
+                groups_by_mistake::CODE,
+                msg!("`{}` in {} lets any consumer create a group that holds messages", subject, object),
             ),
             WeaknessKind::Availability => (
                 code::PRODUCTION_WITHOUT_REDUNDANCY,
@@ -182,6 +187,10 @@ pub(super) fn check(loaded: &Loaded, cluster: &Cluster, file: SourceId) -> Diagn
     for entry @ (index, weakness) in &weaknesses {
         let Some(object) = patched.objects.get(*index) else { continue };
         let location = if without_patches.contains(entry) {
+            // The rule itself reports the key in the values.
+            if weakness.kind == WeaknessKind::Groups {
+                continue;
+            }
             locate_in_section(loaded, object, weakness, file)
         } else {
             locate_in_patches(loaded, cluster, object, weakness).unwrap_or_else(|| locate(loaded, "patches", file))

@@ -40,13 +40,14 @@ const PROTECTED_NAMES: [(Option<WeaknessKind>, &str); 5] = [
 ];
 
 /// The generated config keys that must keep their value. A larger number is safe.
-const GENERATED_KEYS: [(WeaknessKind, &str); 2] = [
+const GENERATED_KEYS: [(WeaknessKind, &str); 3] = [
     (
         WeaknessKind::Durability,
         "allAckInSyncStateSet brokerRole cleanFileForciblyEnable commitLogRecoverMaxNum enableControllerMode \
-         flushDiskType inSyncReplicas minInSyncReplicas rmqReplicationGuard timerEnableRetryUntilSuccess \
-         transactionCheckMax",
+         flushDiskType inSyncReplicas minInSyncReplicas rmqConsumerGroups rmqReplicationGuard \
+         timerEnableRetryUntilSuccess transactionCheckMax",
     ),
+    (WeaknessKind::Groups, "autoCreateSubscriptionGroup"),
     (WeaknessKind::Monitoring, "metricsExporterType metricsPromExporterHost"),
 ];
 

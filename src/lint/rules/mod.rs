@@ -38,6 +38,7 @@ pub(crate) mod ends_at_once;
 pub(crate) mod floating_tag;
 pub(crate) mod forwarding_unavailable;
 pub(crate) mod group_stride_too_small;
+pub(crate) mod groups_by_mistake;
 pub(crate) mod heap_above_limit;
 pub(crate) mod heap_above_request;
 pub(crate) mod hook_fails;
@@ -184,7 +185,7 @@ tables! {
         dledger_message_loss unknown_broker_key broker_value_type derived_broker_key ineffective_broker_key
         heap_above_limit page_cache_starved request_above_limit shared_node too_few_nodes broker_name_clash
         duplicate_node implausible_amount ignored_variable zone_count spread_without_selector heap_above_request unmet_dependency
-        server_in_mesh startup_fails
+        server_in_mesh startup_fails groups_by_mistake
         raft_group_size peers_mismatch standalone_copies copies_missing version_unfit unproven_broker_key proxy_unfit
         accounts_unfit monitoring_without_metrics tls_unfit unclean_master agent_blocked agent_disabled
         forwarding_unavailable

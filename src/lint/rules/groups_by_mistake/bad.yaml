@@ -1,0 +1,3 @@
+broker:
+  config:
+    autoCreateSubscriptionGroup: true  # RMQ347

@@ -1,0 +1,4 @@
+groups:
+- name: billing
+transientGroups:
+- anonymous_*
