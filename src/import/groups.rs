@@ -34,7 +34,7 @@ pub(super) struct Groups {
     settings_by_group: BTreeMap<String, (bool, i64)>,
     /// The groups whose consumption is disabled on at least one broker.
     /// They are not imported, because importing them would re-enable consumption.
-    blocked_groups: BTreeSet<String>,
+    pub(super) blocked_groups: BTreeSet<String>,
 }
 
 impl Groups {
@@ -108,18 +108,18 @@ impl Groups {
     }
 
     /// Returns the `groups` list of the values. Omits groups that are blocked or have an invalid name.
-    pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
+    pub(super) fn to_values(&self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
-        for (name, (is_ordered, retries)) in self.settings_by_group {
-            if self.blocked_groups.contains(&name) {
+        for (name, &(is_ordered, retries)) in &self.settings_by_group {
+            if self.blocked_groups.contains(name) {
                 continue;
             }
-            if format::CONSUMER_GROUP.accepts(&name) {
+            if format::CONSUMER_GROUP.accepts(name) {
                 let ordered = if is_ordered { true.into() } else { Value::Null };
                 let retries = if retries == DEFAULT_RETRIES { Value::Null } else { retries.into() };
-                items.push(mapping([("name", name.into()), ("ordered", ordered), ("retryMaxTimes", retries)]));
+                items.push(mapping([("name", name.as_str().into()), ("ordered", ordered), ("retryMaxTimes", retries)]));
             } else {
-                warnings.add(Reason::InvalidGroupName, &name);
+                warnings.add(Reason::InvalidGroupName, name);
             }
         }
         items

@@ -25,7 +25,7 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg};
 use crate::macros::string_enum;
 use crate::yaml::{Node, Value, list, mapping, write};
-use accounts::Accounts;
+use accounts::{Accounts, RuleConverter};
 use fields::MappingReader;
 use groups::Groups;
 use item::{Content, Item};
@@ -90,9 +90,9 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str, form: Form) 
         return Report::failed(diagnostics);
     }
     let topics = importer.topics.into_values(release, &mut warnings);
-    let groups = importer.groups.into_values(&mut warnings);
-    let (mut acl, secrets) =
-        importer.accounts.into_values_and_secrets(release, names(&topics), names(&groups), &mut warnings);
+    let groups = importer.groups.to_values(&mut warnings);
+    let converter = RuleConverter::new(names(&topics), names(&groups), &importer.groups.blocked_groups);
+    let (mut acl, secrets) = importer.accounts.into_values_and_secrets(release, converter, &mut warnings);
     let (mut topics, mut groups) = (list_or_null(topics), list_or_null(groups));
     if form == Form::Map {
         let users = if let Value::Mapping(acl) = &mut acl { acl.get_mut("users") } else { None };

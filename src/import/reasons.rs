@@ -123,11 +123,14 @@ reasons! {
          traces";
     GroupBlocked:
         "skipped consumer groups whose consumption is disabled, because the values cannot express that restriction",
-        "set `broker.config.autoCreateSubscriptionGroup: false`; otherwise the new brokers create these groups \
-         with consumption enabled";
+        "to keep them blocked, leave them out of `groups`, `transientGroups` and ACL rules, and keep \
+         `autoCreateSubscriptionGroup` off";
+    BlockedGroupRule:
+        "skipped ACL rules that name a blocked consumer group, because such a rule would create the group",
+        "add these rules when the groups may consume again";
     InvalidGroupName:
         "skipped consumer groups with a name that the values do not support",
-        "brokers create these groups when their consumers connect, unless `autoCreateSubscriptionGroup` is disabled";
+        "create them with `mqadmin updateSubGroup`, or rename them in your applications";
     GroupSetting:
         "these consumer group settings are not imported",
         "set them with `mqadmin updateSubGroup` after the groups are created";

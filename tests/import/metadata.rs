@@ -177,6 +177,19 @@ fn each_group_field_is_kept_or_reported() {
     }
 }
 
+/// A rule that names a consumer group declares it.
+#[test]
+fn no_imported_rule_creates_a_blocked_group() {
+    let importer = Importer::new("blocked-rule");
+    let groups = r#"{"subscriptionGroupTable":{"blocked":{"consumeEnable":false},"open":{}}}"#;
+    let accounts = "accounts:\n- accessKey: shop-user\n  secretKey: password\n  \
+                    topicPerms: [t=SUB, '%DLQ%blocked=SUB']\n  groupPerms: [blocked=SUB, open=SUB]\n";
+    let (_, warnings) = importer.import(&[groups, accounts]);
+    assert!(warnings.contains("would create the group") && warnings.contains("groupPerms: blocked=SUB"), "{warnings}");
+    let (manifests, _) = importer.run_ok("render -f old.yaml");
+    assert!(manifests.contains("group open") && !manifests.contains("blocked"));
+}
+
 #[test]
 fn a_topic_name_cannot_inject_yaml_through_a_comment() {
     // With more than 50 invalid names, the list moves from the warning into a comment in the values.

@@ -17,7 +17,7 @@ use super::warnings::{Warnings, first_word};
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 use permissions::Permissions;
-use rules::RuleConverter;
+pub(super) use rules::RuleConverter;
 use secrets::Secrets;
 pub(super) use secrets::check_release_name;
 
@@ -74,15 +74,13 @@ impl Accounts {
     pub(super) fn into_values_and_secrets(
         self,
         release: &str,
-        topic_names: Vec<&str>,
-        group_names: Vec<&str>,
+        mut converter: RuleConverter<'_>,
         warnings: &mut Warnings,
     ) -> (Value, String) {
         if !self.is_enabled {
             return (Value::Null, String::new());
         }
         let mut secrets = Secrets::new(release);
-        let mut converter = RuleConverter::new(topic_names, group_names);
         let (mut users, mut has_admin) = (Vec::new(), false);
         for definitions in self.definitions {
             let Some(account) = Account::merge(definitions, warnings) else { continue };

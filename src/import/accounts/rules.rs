@@ -3,6 +3,8 @@
 //! The rule for `*` therefore gets only the actions that the old cluster allows on every resource. If the default
 //! permission was wider, each imported topic or consumer group gets a rule of its own.
 
+use std::collections::BTreeSet;
+
 use super::permissions::{Actions, PUB, PUB_SUB, Permissions, ResourcePermissions, SUB};
 use crate::import::reasons::Reason;
 use crate::import::warnings::{Warnings, first_word};
@@ -27,12 +29,14 @@ struct ResourceKind<'a> {
     /// The actions that RocketMQ checks for this kind.
     checked_actions: Actions,
     imported_names: Vec<&'a str>,
+    /// The consumer groups that must not be created, and that no rule may therefore name.
+    blocked_groups: &'a BTreeSet<String>,
     /// The bytes needed to add one rule for every imported resource of this kind.
     total_rule_bytes: usize,
 }
 
 /// Converts the permissions of all accounts to rules. The accounts share one `MAX_ADDED_RULE_BYTES` limit.
-pub(super) struct RuleConverter<'a> {
+pub(in crate::import) struct RuleConverter<'a> {
     kinds: [ResourceKind<'a>; 2],
     /// The unused part of `MAX_ADDED_RULE_BYTES`.
     bytes_left: usize,
@@ -40,10 +44,14 @@ pub(super) struct RuleConverter<'a> {
 
 impl<'a> RuleConverter<'a> {
     /// Creates a converter from the names of the imported topics and the names of the imported consumer groups.
-    pub(super) fn new(topics: Vec<&'a str>, groups: Vec<&'a str>) -> Self {
+    pub(in crate::import) fn new(
+        topics: Vec<&'a str>,
+        groups: Vec<&'a str>,
+        blocked_groups: &'a BTreeSet<String>,
+    ) -> Self {
         let kind = |values_key, acl_v1_key, checked_actions, imported_names: Vec<&'a str>| {
             let total_rule_bytes = imported_names.iter().map(|name| name.len() + RULE_OVERHEAD_BYTES).sum();
-            ResourceKind { values_key, acl_v1_key, checked_actions, imported_names, total_rule_bytes }
+            ResourceKind { values_key, acl_v1_key, checked_actions, imported_names, blocked_groups, total_rule_bytes }
         };
         let kinds = [kind("topic", "topicPerms", PUB_SUB, topics), kind("group", "groupPerms", SUB, groups)];
         Self { kinds, bytes_left: MAX_ADDED_RULE_BYTES }
@@ -94,9 +102,13 @@ impl ResourceKind<'_> {
         warnings: &mut Warnings,
     ) -> Vec<Value> {
         let (everywhere, mut rules) = (resources.allowed_everywhere(), Vec::new());
-        let name_format = if self.values_key == "topic" { &format::TOPIC_RESOURCE } else { &format::RESOURCE };
+        let is_topic = self.values_key == "topic";
+        let name_format = if is_topic { &format::TOPIC_RESOURCE } else { &format::RESOURCE };
         for (name, actions) in &resources.by_name {
-            if !name.is_empty() && name_format.accepts(name) {
+            let group = if is_topic { name.strip_prefix(format::DEAD_LETTER_PREFIX) } else { Some(name.as_str()) };
+            if group.is_some_and(|group| self.blocked_groups.contains(group)) {
+                warnings.add_with_detail(Reason::BlockedGroupRule, account, &self.format_old_rule(name, *actions));
+            } else if !name.is_empty() && name_format.accepts(name) {
                 rules.extend(self.build_rule(name, *actions));
             } else if self.grants_more_than(*actions, everywhere) {
                 warnings.add_with_detail(Reason::InvalidRuleName, account, &self.format_old_rule(name, *actions));
