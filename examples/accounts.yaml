@@ -21,6 +21,9 @@ tls:
 topics:
 - name: orders
 - name: payments
+# A wildcard rule declares no consumer group.
+groups:
+- name: orders-readers
 
 proxy:
   enabled: true

@@ -36,6 +36,8 @@ proxy:
 # Declare every topic that your tests use.
 topics:
 - name: orders
+# Tests may use any consumer group. These groups hold no messages, so they cannot fill the volume.
+transientGroups: ["*"]
 
 console:
   enabled: false

@@ -28,6 +28,7 @@ acl:
   - name: orders
     rules:
     - topic: orders
+    # This rule also creates the consumer group.
     - group: orders-readers
       allow: sub
 

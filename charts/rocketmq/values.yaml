@@ -92,3 +92,6 @@ version: "5.5.0"
 
 # # Topics to create. Only `absent: true` deletes one. See docs/topics.md.
 # # topics: [{name: orders}]
+# # Consumer groups to create. Brokers keep a message until these groups have consumed it. A group
+# # that an ACL rule names without a wildcard needs no entry. See docs/topics.md.
+# # groups: [{name: orders-readers}]

@@ -139,6 +139,7 @@ pub fn starter(options: &Starter, zones: Option<u32>, profile: Profile) -> Strin
     }
     writer.out.push('\n');
     writer.write_field(optional, "topics", "[{name: orders}]");
+    writer.write_field(optional, "groups", "[{name: orders-readers}]");
     if options.mode == Mode::Dledger {
         writer.write_section("acl");
         writer.write_field("", "acl.enabled", "false");

@@ -2,6 +2,7 @@
 
 use super::{Phase, Step, step};
 use crate::clients::code::topic_command;
+use crate::cluster::consumer_groups::AUTO_CREATE_KEY;
 use crate::cluster::publication::Route;
 use crate::cluster::reach::Access;
 use crate::cluster::secrets::read_password_command;
@@ -16,7 +17,9 @@ pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send and consume a tes
 pub(super) fn first_use_steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
     let access = Access::from(cluster);
     let topics = wait_for_topics_step(cluster).or_else(|| create_topic_step(&access));
-    [topics, password_step(cluster), open_console_step(cluster, &access)].into_iter().flatten()
+    [topics, declare_groups_step(cluster), password_step(cluster), open_console_step(cluster, &access)]
+        .into_iter()
+        .flatten()
 }
 
 /// Returns the step that prints the password of the first ACL user.
@@ -138,6 +141,18 @@ fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
         text = format!("{text}\nkubectl -n {namespace} logs deploy/{sync}");
     }
     Some(step(Phase::Try, description, &[], text))
+}
+
+/// Returns the reminder to declare consumer groups, if brokers need that and the values have none.
+fn declare_groups_step(cluster: &Cluster) -> Option<Step> {
+    let has_none = cluster.transient_groups()?.patterns.is_empty()
+        && cluster.topics.as_ref().is_none_or(|declared| declared.groups.is_empty());
+    let description = Localized(
+        "List your consumer groups in the values, in `groups` or `transientGroups`; brokers reject other groups",
+        "在 values 的 `groups` 或 `transientGroups` 中列出你的消费组；Broker 会拒绝其他消费组",
+    );
+    let is_needed = has_none && cluster.brokers.config_switch(AUTO_CREATE_KEY) != Some(true);
+    is_needed.then(|| step(Phase::Try, description, &[], ""))
 }
 
 fn create_topic_step(access: &Access) -> Option<Step> {

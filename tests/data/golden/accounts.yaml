@@ -2530,6 +2530,7 @@ spec:
         - "topic orders 8 NORMAL"
         - "topic payments 8 NORMAL"
         - "topic rmq-sample-orders 1 NORMAL"
+        - "group orders-readers"
         env:
         - name: TZ
           value: UTC
@@ -2733,6 +2734,7 @@ spec:
         - "topic orders 8 NORMAL"
         - "topic payments 8 NORMAL"
         - "topic rmq-sample-orders 1 NORMAL"
+        - "group orders-readers"
         env:
         - name: TZ
           value: UTC

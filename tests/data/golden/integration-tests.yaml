@@ -623,7 +623,8 @@ data:
     </configuration>
   users.yml: |
     accounts:
-  consumer-groups: ""
+  consumer-groups: |
+    transient *
 ---
 # Source: rmq/templates/headless-service.yaml.j2
 apiVersion: v1

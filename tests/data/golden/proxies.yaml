@@ -2593,8 +2593,8 @@ spec:
         - /opt/rmq-agent/run.sh
         args:
         - topics
-        - "topic orders 8 NORMAL"
         - "topic order-steps 8 FIFO"
+        - "topic orders 8 NORMAL"
         - "topic rmq-sample-app 1 NORMAL"
         - "group order-workers ordered"
         env:
@@ -2795,8 +2795,8 @@ spec:
         - /opt/rmq-agent/run.sh
         args:
         - topic-sync
-        - "topic orders 8 NORMAL"
         - "topic order-steps 8 FIFO"
+        - "topic orders 8 NORMAL"
         - "topic rmq-sample-app 1 NORMAL"
         - "group order-workers ordered"
         env:

@@ -110,7 +110,7 @@ function productionSection({ accounts, loss }: Answers, t: Translate): YamlLine[
   if (accounts !== "production") return [];
   return [
     "tls:", "  enabled: true", "  secret: rocketmq-tls", "  verify: true", "",
-    "topics:", "- name: orders", loss !== "trial" && "traffic: {perSecond: 40, size: 1Ki}", "",
+    "topics:", "- name: orders", "groups:", "- name: orders-readers", loss !== "trial" && "traffic: {perSecond: 40, size: 1Ki}", "",
     `# ${t("commentAlerts")}`, "metrics:", "  podMonitor: {enabled: true}", "  alerts: {enabled: true}",
   ];
 }
