@@ -151,6 +151,7 @@ fn message_and_help(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
         ErrorKind::UnknownAnchor => {
             (Some("the alias refers to an undefined anchor"), "quote strings that start with `*`")
         }
+        ErrorKind::MissingAnchorOrAliasName => (None, "quote strings that start with `*` or `&`"),
         ErrorKind::RecursionLimitExceeded => (Some(super::TOO_DEEP_MESSAGE), "flatten the document"),
         ErrorKind::DirectiveDisallowed => {
             (Some("Kubernetes does not support YAML directives"), "remove the line that starts with `%`")

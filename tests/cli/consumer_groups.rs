@@ -144,6 +144,7 @@ fn mistakes_are_reported_with_their_fix() {
     for (files, code, expected) in [
         (&["transientGroups: ['a*b']"][..], 1, "`*` may only come last"),
         (&["transientGroups: {'a.b': {}}"], 1, "`*` may only come last"),
+        (&["transientGroups:\n- *\n"], 1, "quote strings that start with `*`"),
         (&["transientGroups: ['']"], 1, "`*` may only come last"),
         (&["transientGroups: [{name: a*}]"], 1, "write only the name: `- \"a*\"`"),
         (&["transientGroups: {a: true}"], 1, "`transientGroups.a` takes no settings"),
