@@ -236,8 +236,8 @@ fn a_new_agent_with_the_old_image_is_an_outage() {
     let version = current_agent_version();
     for tag in ["5.5.0-rmq-abcdefabcd", "5.5.0-custom"] {
         let current = render(&in_image(tag));
-        let forgotten =
-            assess(&apply_replacements(&current, &[(&version, "abcdefabcd"), ("-secrets-", "-secrets-1")]), &current);
+        let older = [(version.as_str(), "abcdefabcd"), ("-secrets-", "-secrets-1"), ("-topics-", "-topics-1")];
+        let forgotten = assess(&apply_replacements(&current, &older), &current);
         assert_eq!(worst_severity(&forgotten), Some(Severity::Outage), "{}", plan_text(&forgotten));
     }
 }

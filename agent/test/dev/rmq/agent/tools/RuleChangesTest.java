@@ -82,8 +82,11 @@ public class RuleChangesTest {
             update(stored, new RuleChanges(denied, stored).updates);
             AclRule added = stored.get(plain.size());
             assertTrue(added.isDeny);
-            assertEquals("Custom " + kind + "rmq-sample-* [Pub, Sub]", added.key() + " " + added.actions);
-            assertEquals(Collections.singletonList(added), new RuleChanges(plain, stored).deletions);
+            assertEquals(
+                    "Custom " + kind + "rmq-sample-* [Pub, Sub]",
+                    added.key() + " " + added.actions);
+            assertEquals(
+                    Collections.singletonList(added), new RuleChanges(plain, stored).deletions);
         }
     }
 
