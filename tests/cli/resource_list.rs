@@ -80,13 +80,13 @@ fn expanding_a_cluster_leaves_other_items_unchanged() {
     let after_first_item = text.strip_prefix(&resource_list(&[WEB_ITEM, "# about mq\n"])).expect("both kept");
     let generated = after_first_item.strip_suffix(LAST_ITEM).expect("both kept");
     assert!(generated.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{generated}");
-    // The cluster expands to 29 objects, and each inherits the user's annotation.
-    assert_eq!(generated.matches("\n  kind: ").count(), 29, "{generated}");
-    assert!(generated.matches("\n      example.com/team: a\n").count() >= 27, "{generated}");
+    // The cluster expands to 31 objects, and each inherits the user's annotation.
+    assert_eq!(generated.matches("\n  kind: ").count(), 31, "{generated}");
+    assert!(generated.matches("\n      example.com/team: a\n").count() >= 29, "{generated}");
     assert!(!text.contains("RocketMQCluster"));
     // Generated objects must not inherit the kustomize ID and path annotations of the `RocketMQCluster` item.
     assert!(!generated.contains("config.k8s.io") && !generated.contains("kubernetes.io/path"));
-    let expected = "- message: \"expanded: 29 objects: ServiceAccount/mq, ";
+    let expected = "- message: \"expanded: 31 objects: ServiceAccount/mq, ";
     assert!(results.starts_with(expected), "{results}");
     let reference = "  resourceRef:\n    apiVersion: rmq.dev/v1alpha1\n    kind: RocketMQCluster\n    name: mq\n  \
                  file:\n    path: mq.yaml\n    index: 0\n";
@@ -169,8 +169,8 @@ fn json_input_gives_json_output() {
         serde_yaml::from_str(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, LAST_ITEM, FUNCTION_CONFIG])).unwrap();
     let printed = rmq(["post-render"]).stdin(input.to_string()).run().success();
     let output: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
-    // The cluster expands to 29 objects, and the two other items are kept.
-    assert_eq!(output["items"].as_array().map(Vec::len), Some(31), "{printed}");
+    // The cluster expands to 31 objects, and the two other items are kept.
+    assert_eq!(output["items"].as_array().map(Vec::len), Some(33), "{printed}");
     assert_eq!(output["results"][0]["severity"], "info");
 }
 
@@ -182,7 +182,7 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
         assert!(once.starts_with(&resource_list(&[&cluster, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{once}");
         let (twice, results) = post_render(&once);
         assert_eq!(twice, once);
-        assert!(results.contains("expanded: 29 objects"), "{results}");
+        assert!(results.contains("expanded: 31 objects"), "{results}");
         // Simulate an object from an earlier run. kustomize or kpt adds the path annotation when it reads the file.
         let toolbox_name = "    name: mq-toolbox\n";
         let (before_name, after_name) = once.split_once(toolbox_name).unwrap();
