@@ -58,7 +58,7 @@ fn a_team_gets_its_clients() {
         rmq(command.split(' ').skip(1)).current_dir(dir.path()).run().success();
     }
     for text in [dir.read("spring/application.yml"), dir.read("go/main.go")] {
-        assert!(text.contains("billing-events") && text.contains("billing-workers"), "{text}");
+        assert!(text.contains("rmq-sample-billing") && !text.contains("billing-workers"), "{text}");
     }
 }
 
