@@ -82,6 +82,32 @@ mod tests {
         }
     }
 
+    /// These lines follow the format strings in the sources of RocketMQ and its clients.
+    #[test]
+    fn the_errors_for_an_unknown_group_give_the_line_to_add() {
+        let remark =
+            "subscription group [billing] does not exist, \nSee https://rocketmq.apache.org/docs/bestPractice/06FAQ";
+        for log in [
+            "MQBrokerException: CODE: 1  DESC: no consumer for this group, billing BROKER: 10.0.0.1:10911".to_owned(),
+            "WARN RocketmqClient - doRebalance, billing orders, get consumer id list failed".to_owned(),
+            format!("An error occurred in pull message process.\nMQBrokerException: CODE: 26  DESC: {remark} BROKER: a:1"),
+            format!("msg=\"pull message from broker error\" underlayError=\"unknown Response Code: 26, remark: {remark}\""),
+            format!("NotFoundException: [request-id=1, response-code=40403] {remark}"),
+            format!("CODE: CONSUMER_GROUP_NOT_FOUND, MESSAGE: {remark}"),
+            format!("rocketmq.v5.exception.client_exception.NotFoundException: 40403, {remark}"),
+            "ERROR MetadataCacheRefresh_0 - load subscription config failed. consumerGroup:billing\nMQBrokerException: CODE: 26  DESC: No group in this broker".to_owned(),
+            "rmq-agent: consumer group billing does not exist. Add `- name: billing` to `groups` in the values, or \
+             `- billing` to `transientGroups` if it needs no backlog"
+                .to_owned(),
+        ] {
+            let section = section(&log, Language::English).unwrap_or_default();
+            assert!(section.contains("add `- name: NAME`") && !section.contains("does not know"), "{log}\n{section}");
+        }
+        let slowed = "CODE: 14  DESC: Retries of consumer group billing are slowed, because unread messages hold more \
+                      than half of the room BROKER: 10.0.0.1:10911";
+        assert!(section(slowed, Language::English).unwrap().starts_with("CODE: 14, retries are slowed\n\n`"));
+    }
+
     #[test]
     fn every_listed_error_leads_to_its_own_section_in_both_languages() {
         let texts = |language| sections(language).map(|text| error_texts(text).collect()).collect::<Vec<Vec<_>>>();
