@@ -33,6 +33,16 @@ impl Broker {
         Some([self.stats.as_ref()?.number(key)?, self.later_stats.as_ref()?.number(key)?])
     }
 
+    pub(super) fn is_version_4(&self) -> bool {
+        self.latest_stats().and_then(|stats| stats.text("brokerVersionDesc")).is_some_and(|name| name.starts_with("V4"))
+    }
+
+    /// Returns the disk usage above which RocketMQ itself rejects all writes.
+    pub(super) fn stock_full_percent(&self) -> u64 {
+        // RocketMQ clamps the limit. Version 4.9 has no such key, and uses the default.
+        self.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90)
+    }
+
     /// Returns true if RocketMQ's cleaner is off, so that only the agent deletes messages.
     pub(super) fn keeps_unconsumed(&self) -> bool {
         self.setting(RESERVED_HOURS_KEY).is_some()

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cleaner::is_sample_group;
 use super::format::printable;
 use super::outcome::Outcome;
 use super::snapshot::{Client, ConsumerGroup, Queue};
@@ -44,6 +45,16 @@ pub(super) fn assessable<'a>(topology: &Topology<'a>, outcome: &mut Outcome) -> 
         }
     }
     assessable
+}
+
+/// Returns the names of the consumer groups that are known to have a consumer.
+pub(super) fn connected<'a>(topology: &Topology<'a>) -> BTreeSet<&'a str> {
+    let groups = topology.snapshot.consumer_groups.iter().flatten();
+    let has_clients = |group: &ConsumerGroup| group.clients.as_ref().is_some_and(|clients| !clients.is_empty());
+    groups
+        .filter(|group| has_clients(group) || group.has_unregistered_consumer)
+        .map(|group| group.name.as_str())
+        .collect()
 }
 
 /// Returns a client ID that several clients use, with their addresses.
@@ -113,6 +124,13 @@ impl ConsumerGroup {
     /// Returns true for POP and gRPC consumers, which share all queues.
     pub(super) fn shares_queues(&self) -> bool {
         self.consume_type.as_deref() == Some("CONSUME_POP") || self.has_unregistered_consumer
+    }
+
+    /// Returns true if the cleaners are known not to keep this queue's backlog for the group.
+    pub(super) fn is_unheld(&self, topology: &Topology<'_>, queue: &Queue) -> bool {
+        // A cleaner may not have seen a recent backlog yet.
+        let is_old = queue.has_expired || matches!(queue.wait(topology, OVERDUE_SECONDS), Wait::Long(_));
+        is_sample_group(&self.name) || (is_old && topology.holds_nothing(&queue.broker_group, &self.name))
     }
 
     /// Returns the backlog by the brokers' consumer offsets, which broadcasting consumers do not use.

@@ -2,11 +2,13 @@
 //!
 //! - `read` finds the snapshot in the input, and `snapshot` defines its format.
 //! - `topology` and `replication` derive the broker groups, their masters and the state of their replicas.
+//! - `cleaner` reads the reports of the agent's cleaners.
 //! - `rules` has one directory for each check, `questions` combines their results, and `summary` words them.
 //!
 //! **Invariant:** a check whose facts are missing is unknown, never passed.
 
 mod broker;
+mod cleaner;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod collector;

@@ -11,11 +11,14 @@ use super::{Check, CheckState};
 
 /// The numbers of the checks that answer a question.
 const REPLICATION: &[u16] = &[802, 803, 818];
-const CONSUMPTION: &[u16] = &[808, 809, 810, 811, 812, 814];
-const RETENTION: &[u16] = &[806, 813];
+const CONSUMPTION: &[u16] = &[808, 809, 810, 811, 812, 814, 821];
+const RETENTION: &[u16] = &[806, 813, 820];
 
 /// The checks without which it is unknown whether producers can send.
 const PRODUCTION: &[u16] = &[801, 807];
+
+/// The check whose findings about consumer groups also mean that consumers do not keep up.
+const HOLDS: u16 = 819;
 
 /// The check whose findings cast doubt on all the others.
 const CONSISTENCY: u16 = 816;
@@ -90,6 +93,9 @@ pub(super) fn answer(
     checks: &[Check],
 ) -> Answers {
     let has_single_broker = topology.groups.values().any(|group| group.members.len() == 1);
+    let has_holding_group = outcomes.iter().zip(checks).any(|(outcome, check)| {
+        check.code.number == HOLDS && check.state == CheckState::Failed && !outcome.consumer_groups.is_empty()
+    });
     Answers {
         production: match production {
             Production::Unavailable | Production::Blocked(_) => CheckState::Failed,
@@ -100,7 +106,7 @@ pub(super) fn answer(
             CheckState::Passed if has_single_broker => CheckState::NotApplicable,
             state => state,
         },
-        consumption: combine(CONSUMPTION, outcomes, checks),
+        consumption: if has_holding_group { CheckState::Failed } else { combine(CONSUMPTION, outcomes, checks) },
         retention: combine(RETENTION, outcomes, checks),
     }
 }

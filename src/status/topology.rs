@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::cleaner::Report;
 use super::format::printable;
 use super::outcome::Outcome;
 use super::snapshot::{Broker, Snapshot, SyncState};
@@ -17,6 +18,8 @@ pub(super) struct Topology<'a> {
     pub(super) groups: BTreeMap<&'a str, Group<'a>>,
     /// True if at least one name server listed its brokers.
     pub(super) has_routes: bool,
+    /// The readable reports of the brokers' cleaners, by address.
+    pub(super) reports: BTreeMap<&'a str, Report>,
     /// The addresses of the servers that did not respond.
     silent: BTreeSet<&'a str>,
     /// The silent servers that accepted the connection, which proves that the collector's network works.
@@ -80,8 +83,12 @@ impl<'a> Topology<'a> {
         for group in groups.values_mut() {
             group.drop_removed_replicas(&silent);
         }
+        let reports = snapshot.brokers.iter().filter(|broker| broker.keeps_unconsumed());
         Self {
             snapshot,
+            reports: reports
+                .filter_map(|broker| Some((broker.address.as_str(), Report::read(broker)?.ok()?)))
+                .collect(),
             groups,
             has_routes: snapshot.name_servers.iter().any(|server| server.groups.is_some()),
             silent,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 const ASSESSED: &str = "\
-    address allAckInSyncStateSet bootTimestamp brokerGroup brokerId brokerPermission brokerRole brokers \
+    address allAckInSyncStateSet bootTimestamp brokerGroup brokerId brokerPermission brokerRole brokerVersionDesc brokers \
     cleanFileForciblyEnable clients cluster commitLogDiskRatio commitLogMaxOffset commitLogMinOffset config \
     consumeQueueDiskRatio consumeType consumed consumerGroupCount controllers count dLegerPeers deadLetters \
     deleteFileBatchMax detail diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio dispatchBehindBytes \
@@ -19,8 +19,7 @@ const ASSESSED: &str = "\
     timerReadBehind topic totalReplicas waitTimeMillsInSendQueue";
 
 /// Each field with the reason why no check reads it.
-const INFORMATIONAL: [(&str, &str); 10] = [
-    ("brokerVersionDesc", "versions differ during every upgrade"),
+const INFORMATIONAL: [(&str, &str); 9] = [
     ("consumerGroup", "the group's missing facts are assessed instead of the failed request"),
     ("controllerAddr", "the collector follows it, and the controllers are assessed"),
     ("diskMaxUsedSpaceRatio", "it affects only expired messages"),

@@ -2,6 +2,7 @@
 //!
 //! They are separate from the lint rules, so that the web UI's first WebAssembly module does not link them.
 
+mod backlog_released;
 mod consumer_behind;
 mod consumer_stalled;
 mod controller_quorum;
@@ -21,6 +22,7 @@ mod queue_offsets_differ;
 mod replica_out_of_sync;
 mod send_queue_waiting;
 mod unconsumed_near_deletion;
+mod unknown_consumer_group;
 
 use super::outcome::Outcome;
 use super::topology::Topology;
@@ -64,4 +66,6 @@ rules! {
     guard_missing
     queue_offsets_differ
     log_held
+    backlog_released
+    unknown_consumer_group
 }

@@ -38,6 +38,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
                 report(outcome, Diagnostic::error(CODE, message).help(read_log.clone()));
             }
         }
+        check_retries(topology, master, &name, outcome);
         if let (Some(seconds @ OVERDUE_SECONDS..), Some(1..)) =
             (master.stat("timerReadBehind"), master.stat("timerCongestNum"))
         {
@@ -45,6 +46,32 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             report(outcome, Diagnostic::warning(CODE, message).help(read_log));
         }
     }
+}
+
+/// A retry or a delayed message is written again when it becomes due, so a full disk keeps it from its consumer.
+fn check_retries(topology: &Topology<'_>, master: &Broker, name: &str, outcome: &mut Outcome) {
+    let Some(cleaner) = topology.report(master) else {
+        if master.disk_percent().is_some_and(|percent| percent > master.stock_full_percent()) {
+            outcome.unknown(msg!("these brokers have a full disk, which may block their retries"), Some(name));
+        }
+        return;
+    };
+    let finding = if let Some(seconds) = cleaner.waiting_since.and_then(|since| topology.age(since)) {
+        let message = msg!(
+            "due retries, delayed or timer messages on `{}` have been waiting for room for {}",
+            name,
+            duration(seconds)
+        );
+        Diagnostic::warning(CODE, message)
+    } else if cleaner.blocks_retries(master) {
+        Diagnostic::error(
+            CODE,
+            msg!("`{}` rejects all writes, so it delivers no retries, delayed or timer messages", name),
+        )
+    } else {
+        return;
+    };
+    report(outcome, finding.help(msg!("RMQ819 names what fills the disk; to gain room, expand the volume")));
 }
 
 /// Returns the dispatch backlog if it is large or stands still, and otherwise 0.

@@ -30,7 +30,11 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             if let Some(broker) = *broker
                 && let Some(percent) = broker.disk_percent()
             {
-                check_usage(group, broker, &name, percent, outcome);
+                if broker.keeps_unconsumed() {
+                    check_usage_with_cleaner(topology, broker, percent, outcome);
+                } else {
+                    check_usage(group, broker, &name, percent, outcome);
+                }
             } else {
                 outcome.unknown(msg!("these brokers did not report their statistics"), Some(&name));
             }
@@ -41,15 +45,27 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// The limit of the agent's cleaner depends on the volume's size, so its report says whether it rejects messages.
+fn check_usage_with_cleaner(topology: &Topology<'_>, broker: &Broker, percent: u64, outcome: &mut Outcome) {
+    if percent + MARGIN_PERCENT <= FULL_PERCENT {
+        return outcome.pass();
+    }
+    let name = topology.name(&broker.address);
+    let help = msg!("RMQ819 names what fills the disk; to gain room, expand the volume");
+    let is_rejecting = topology.report(broker).map_or(percent > FULL_PERCENT, |report| !report.rejection.is_empty());
+    if is_rejecting && broker.is_master() == Some(true) {
+        let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
+        return outcome.report_blocked(&broker.group, Diagnostic::error(CODE, message).help(help));
+    }
+    let finding = Diagnostic::warning(CODE, msg!("the disk of `{}` is {}% full", name, percent))
+        .note(msg!("the broker group rejects new messages from {}%, or earlier on a small volume", FULL_PERCENT));
+    outcome.report(finding.help(help));
+}
+
 /// Reports a broker whose disk usage, `percent`, is near or above the limit at which it deletes or rejects messages.
 fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
-    // RocketMQ clamps the limit. Version 4.9 has no such key, and uses the default.
-    let stock_limit = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
-    let (rejects_above, help) = if broker.keeps_unconsumed() {
-        (FULL_PERCENT, msg!("let the consumers catch up, remove other data from the disk, or expand the volume"))
-    } else {
-        (stock_limit, msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages"))
-    };
+    let rejects_above = broker.stock_full_percent();
+    let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
     if percent > rejects_above {
         let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
         let finding = Diagnostic::error(CODE, message).help(help);

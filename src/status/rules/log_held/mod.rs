@@ -1,56 +1,29 @@
-//! What keeps the agent's cleaner from deleting messages: a backlog, an open transaction, or a fault of its own.
+//! What keeps the agent's cleaner from deleting messages: a backlog, other data, a transaction, or a fault of its own.
 
-use serde::Deserialize;
+mod holds;
+mod idle;
+mod patterns;
 
-use crate::cluster::naming::AGENT_DIR;
-use crate::diagnostic::shell::shell_quote;
-use crate::diagnostic::{Code, Diagnostic, Severity, msg};
+use crate::diagnostic::{Code, Diagnostic, msg};
+use crate::status::cleaner::Report;
 use crate::status::format::{duration, printable};
 use crate::status::outcome::Outcome;
 use crate::status::snapshot::Broker;
 use crate::status::topology::Topology;
+use patterns::Patterns;
 
 pub(super) const CODE: Code = Code { number: 819, name: "log-held" };
 
-/// A hold is listed from this share of the room for messages on.
-const INFO_PERCENT: u64 = 10;
-const WARNING_PERCENT: u64 = 50;
-
-/// A cleaner decides at least every 20 s.
-const STALLED_SECONDS: u64 = 120;
-
 const OLD_TRANSACTION_SECONDS: u64 = 3600;
 
-/// The value of the config key `rmqRetention`, which the agent's `Report` writes. Times are Unix milliseconds.
-#[derive(Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-struct Report {
-    pod: String,
-    namespace: String,
-    checked_at: i64,
-    failure: String,
-    /// The error that producers get, or empty.
-    rejection: String,
-    /// Oldest first. Only a master has them.
-    holds: Vec<Hold>,
-    transaction_since: i64,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Hold {
-    kind: String,
-    /// Empty for messages that the broker itself has yet to deliver.
-    group: String,
-    topic: String,
-    percent: u64,
-    stored_at: i64,
-}
+/// With this share of other data, a broker deletes every consumed file at once, and little room is left.
+const OTHER_DATA_PERCENT: u64 = 75;
 
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
     }
+    let patterns = Patterns::new(topology);
     for group in topology.groups.values() {
         let mut with_config = group.brokers().filter(|broker| broker.config.is_some()).peekable();
         if with_config.peek().is_some() && !with_config.any(Broker::keeps_unconsumed) {
@@ -61,7 +34,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         for (address, broker) in &group.members {
             let name = topology.name(address);
             match broker.filter(|broker| broker.config.is_some()) {
-                Some(broker) if broker.keeps_unconsumed() => check_broker(topology, &name, broker, outcome),
+                Some(broker) if broker.keeps_unconsumed() => check_broker(topology, &patterns, broker, outcome),
                 Some(_) => {
                     outcome.not_applicable(msg!("these brokers delete messages regardless of consumers"), Some(&name));
                 }
@@ -69,37 +42,36 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             }
         }
     }
+    idle::check(topology, &patterns, outcome);
 }
 
-fn check_broker(topology: &Topology<'_>, name: &str, broker: &Broker, outcome: &mut Outcome) {
+fn check_broker(topology: &Topology<'_>, patterns: &Patterns<'_>, broker: &Broker, outcome: &mut Outcome) {
+    let name = topology.name(&broker.address);
     let stalled = || {
         let message =
             msg!("the cleaner of broker `{}` does not work: no message is deleted, so its disk fills up", name);
         Diagnostic::warning(CODE, message).help(msg!("search its log for `rmq-agent:`, which gives the cause"))
     };
-    let Some(text) = broker.setting("rmqRetention") else { return outcome.report(stalled()) };
-    let Ok(report) = serde_json::from_str::<Report>(text) else {
-        return outcome.unknown(msg!("the cleaners of these brokers sent an unreadable report"), Some(name));
+    let Some(report) = topology.report(broker) else {
+        if Report::read(broker).is_none() {
+            return outcome.report(stalled());
+        }
+        return outcome.unknown(msg!("the cleaners of these brokers sent an unreadable report"), Some(&name));
     };
     outcome.pass();
 
-    if topology.age(report.checked_at).is_none_or(|seconds| seconds >= STALLED_SECONDS) {
+    if report.is_stale(topology) {
         let cause = (!report.failure.is_empty()).then(|| msg!("the broker reports: `{}`", printable(&report.failure)));
         outcome.report(cause.into_iter().fold(stalled(), Diagnostic::note));
     }
     if !report.rejection.is_empty() {
-        let message = msg!("broker `{}` rejects new messages", name);
-        let help = msg!("let the consumers catch up, remove other data from the disk, or expand the volume");
-        let error = msg!("the broker reports: `{}`", printable(&report.rejection));
-        outcome.report_blocked(&broker.group, Diagnostic::error(CODE, message).note(error).help(help));
+        outcome.report_blocked(&broker.group, describe_rejection(&name, broker, report));
+    } else if let Some(percent @ OTHER_DATA_PERCENT..) = report.other_percent {
+        let message = msg!("data other than the commit log takes {}% of the disk of `{}`", percent, name);
+        let help = msg!("remove other data from the disk, or expand the volume");
+        outcome.report(Diagnostic::warning(CODE, message).help(help));
     }
-    for hold in report.holds.iter().filter(|hold| hold.percent >= INFO_PERCENT) {
-        let mut finding = describe_hold(topology, name, &report, hold);
-        if hold.percent < WARNING_PERCENT {
-            finding.severity = Severity::Info;
-        }
-        outcome.report(finding);
-    }
+    holds::check(topology, patterns, broker, report, outcome);
     if let Some(seconds @ OLD_TRANSACTION_SECONDS..) = topology.age(report.transaction_since) {
         let message = msg!("a transaction on broker `{}` has been open for {}", name, duration(seconds));
         let help = msg!("start its producer; `rmq explain RocketMQTransactionOpen` shows how to find and end it");
@@ -107,27 +79,22 @@ fn check_broker(topology: &Topology<'_>, name: &str, broker: &Broker, outcome: &
     }
 }
 
-fn describe_hold(topology: &Topology<'_>, name: &str, report: &Report, hold: &Hold) -> Diagnostic {
-    let (group, topic) = (printable(&hold.group), printable(&hold.topic));
-    let holder = match hold.kind.as_str() {
-        "delayed" => msg!("pending delayed messages and retries"),
-        "timer" => msg!("pending timer messages"),
-        "transactional" => msg!("open transactions"),
-        "dead-letter" => msg!("the dead letters of consumer group `{}`", group),
-        "unacknowledged" => msg!("the unacknowledged messages of consumer group `{}` in topic `{}`", group, topic),
-        _ => msg!("the unread messages of consumer group `{}` in topic `{}`", group, topic),
-    };
-    let message =
-        msg!("{} hold {}% of the room on broker `{}`; it rejects new messages at 100%", holder, hold.percent, name);
-    let age = topology.age(hold.stored_at).map(|seconds| msg!("the oldest was stored {} ago", duration(seconds)));
-    let finding = age.into_iter().fold(Diagnostic::warning(CODE, message), Diagnostic::note);
-    if group.is_empty() || hold.kind == "broadcast" {
-        return finding.help(msg!("wait until they are delivered, or expand the volumes"));
+/// Names what fills the volume. Working consumers do not free the space of other data, timers or dead letters.
+fn describe_rejection(name: &str, broker: &Broker, report: &Report) -> Diagnostic {
+    let mut finding = Diagnostic::error(CODE, msg!("broker `{}` rejects new messages", name))
+        .note(msg!("the broker reports: `{}`", printable(&report.rejection)));
+    let oldest = report.holds.first().filter(|hold| hold.percent >= holds::WARNING_PERCENT);
+    let is_mostly_other_data = |percent| broker.disk_percent().is_some_and(|used| percent >= used / 2);
+    if let Some(percent) = report.other_percent.filter(|percent| is_mostly_other_data(*percent)) {
+        finding = finding.note(msg!("data other than the commit log takes {}% of the disk of `{}`", percent, name));
+        if percent >= OTHER_DATA_PERCENT || oldest.is_none() {
+            return finding.help(msg!("remove other data from the disk, or expand the volume"));
+        }
     }
-
-    let [namespace, pod, group, topic] =
-        [&report.namespace, &report.pod, &hold.group, &hold.topic].map(|word| shell_quote(&printable(word)));
-    let command =
-        format!("kubectl -n {namespace} exec {pod} -c broker -- bash {AGENT_DIR}/run.sh release {group} {topic}");
-    finding.help(msg!("let the group read them, or give them up with `{}`", command))
+    finding.help(match oldest.map(|hold| hold.kind.as_str()) {
+        Some("timer") => msg!("timer messages fill the volume, and stay until they are due: expand it"),
+        Some("dead-letter") => msg!("dead letters fill the volume: read or discard them, or expand it"),
+        Some("delayed") if report.blocks_retries(broker) => holds::no_recovery_help(),
+        _ => msg!("let the consumers catch up, remove other data from the disk, or expand the volume"),
+    })
 }

@@ -21,7 +21,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     let masters = topology.groups.values().filter_map(|group| Some((group.name, group.master()?)));
     let keeping: BTreeSet<_> = masters.filter(|(_, master)| master.keeps_unconsumed()).map(|(name, _)| name).collect();
     for (group, clients) in consumers::assessable(topology, outcome) {
-        let backlog = group.backlog(topology);
+        let mut backlog = group.backlog(topology);
+        // `backlog-released` reports what a released group has given up.
+        backlog.queues.retain(|queue| !group.is_unheld(topology, queue));
         let mut is_unknown = backlog.is_incomplete
             || (group.is_broadcasting() && clients.iter().any(|client| client.overdue != Some(0)));
         let mut worst: Option<(u64, u64, &Queue)> = None;
