@@ -31,6 +31,7 @@ mod role;
 pub(crate) mod samples;
 pub(crate) mod scripts;
 pub(crate) mod secrets;
+pub(crate) mod store_size;
 pub(crate) mod threads;
 
 use std::collections::BTreeMap;

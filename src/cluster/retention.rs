@@ -8,6 +8,7 @@
 //! and `MessageExtEncoder.calMsgLength`.
 
 use super::Cluster;
+use super::store_size::{FULL_PERCENT, StoreLayout};
 use crate::diagnostic::{Message, msg};
 use crate::values::{Mode, PersistenceType};
 
@@ -22,9 +23,6 @@ pub(crate) const RESERVED_HOURS_KEY: &str = "rmqReservedHours";
 pub(crate) const STOCK_CLEANER_OFF: [(&str, &str); 2] =
     [("cleanFileForciblyEnable", "false"), ("fileReservedTime", "876000")];
 
-/// The disk usage, in percent, at which the agent rejects new messages.
-pub(crate) const FULL_PERCENT: u64 = 85;
-
 /// The longest default delay of a retry, in seconds. A message that waits for its retry holds the log.
 pub(crate) const LONGEST_RETRY_SECONDS: u64 = 7200;
 
@@ -38,9 +36,6 @@ pub(crate) const DEFAULT_FILE_BYTES: u64 = 1 << 30;
 /// and an estimated 100 for the topic and the properties.
 const MESSAGE_OVERHEAD_BYTES: u64 = 231;
 
-/// The approximate size of an empty store: the timer wheel and the hash slots of the index.
-const STORE_OVERHEAD_BYTES: u64 = 64 << 20;
-
 /// The settings that determine when a broker deletes messages.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Retention {
@@ -48,6 +43,7 @@ pub(crate) struct Retention {
     pub(crate) volume_bytes: u64,
     /// False for `hostPath` and `emptyDir` volumes, which share the node's disk.
     pub(crate) is_volume_size_known: bool,
+    pub(crate) layout: StoreLayout,
     /// True with the agent's cleaner.
     pub(crate) keeps_unconsumed: bool,
     /// `fileReservedTime`.
@@ -78,6 +74,7 @@ impl Retention {
         let stock = Self {
             volume_bytes,
             is_volume_size_known: matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),
+            layout: StoreLayout::new(cluster),
             keeps_unconsumed: false,
             hours: number("fileReservedTime").unwrap_or(72),
             limit_percent: limit_percent.unwrap_or(85).clamp(30, 85),
@@ -102,9 +99,14 @@ impl Retention {
         (is_needed && cluster.brokers.config_entry(BATCH_KEY).is_none()).then_some(batch_files)
     }
 
-    /// Returns the bytes of messages that the volume holds when deletion starts.
+    /// Returns the bytes of messages that the volume holds when deletion starts, or else when the agent rejects sends.
     pub(crate) fn capacity_bytes(self) -> u64 {
-        (self.volume_bytes / 100 * self.limit_percent).saturating_sub(STORE_OVERHEAD_BYTES)
+        let limit = if self.keeps_unconsumed {
+            self.layout.gate_bytes(self.volume_bytes, self.file_bytes)
+        } else {
+            self.volume_bytes / 100 * self.limit_percent
+        };
+        limit.saturating_sub(self.layout.fixed_bytes())
     }
 
     /// Returns the size of the commit log files that one deletion removes.
@@ -141,11 +143,14 @@ impl Retention {
     /// The messages of one retention period fill two thirds of that volume, which leaves room for growth.
     pub(crate) fn recommended_gibibytes(self, bytes_per_second: u64) -> u64 {
         let retained_bytes = u128::from(bytes_per_second) * u128::from(self.seconds());
-        let minimum_bytes = retained_bytes + u128::from(self.file_bytes + STORE_OVERHEAD_BYTES);
+        let minimum_bytes = retained_bytes + u128::from(self.file_bytes + self.layout.fixed_bytes());
         // Size for the default disk usage limit of 85%: 50% above the messages, 25% above the minimum, and at least
         // three commit log files. Then scale the size to the configured limit.
         let at_default_limit = (retained_bytes * 3 / 2).max(minimum_bytes * 5 / 4).max(u128::from(self.file_bytes) * 3);
-        let gibibytes = (at_default_limit * 85 / u128::from(self.limit_percent)).div_ceil(1 << 30);
+        let scaled = at_default_limit * 85 / u128::from(self.limit_percent);
+        // The agent keeps one more file, and at most a tenth of the volume, in reserve.
+        let with_reserve = (minimum_bytes + u128::from(self.file_bytes)) * 10 / 9;
+        let gibibytes = scaled.max(if self.keeps_unconsumed { with_reserve } else { 0 }).div_ceil(1 << 30);
         let gibibytes = u64::try_from(gibibytes).unwrap_or(u64::MAX);
         let step = two_digit_step(gibibytes);
         gibibytes.div_ceil(step).saturating_mul(step)
@@ -218,6 +223,7 @@ mod tests {
         Retention {
             volume_bytes: volume_gibibytes * GIB,
             is_volume_size_known: true,
+            layout: StoreLayout { has_timer_wheel: true, has_acl: false, is_dledger: false },
             keeps_unconsumed: false,
             hours: 72,
             limit_percent: 85,
@@ -239,11 +245,15 @@ mod tests {
     #[test]
     fn the_recommended_volume_holds_the_whole_retention() {
         for (hours, limit_percent) in [(1, 85), (72, 85), (72, 30), (8760, 60)] {
-            for bytes_per_second in [1, 232, 12_550, 1_255_000, 5_000_000_000] {
+            for bytes_per_second in [1, 232, 4500, 12_550, 1_255_000, 5_000_000_000] {
                 let small = Retention { hours, limit_percent, ..retention(1, 1) };
                 let volume_bytes = small.recommended_gibibytes(bytes_per_second) * GIB;
                 let shortened = Retention { volume_bytes, ..small }.seconds_kept_if_full(bytes_per_second);
                 assert_eq!(shortened, None, "{bytes_per_second} B/s for {hours} h at {limit_percent} %");
+
+                let keeping = small.with_agent(hours);
+                let volume_bytes = keeping.recommended_gibibytes(bytes_per_second) * GIB;
+                assert!(Retention { volume_bytes, ..keeping }.backlog_seconds(bytes_per_second) >= hours * 3600);
             }
         }
     }

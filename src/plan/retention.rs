@@ -11,6 +11,7 @@ use super::{Effect, Severity};
 use crate::cluster::retention::{
     BATCH_KEY, DEFAULT_FILE_BYTES, LONGEST_RETRY_SECONDS, RESERVED_HOURS_KEY, Retention, approximate_duration,
 };
+use crate::cluster::store_size::StoreLayout;
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::{Message, msg};
 use crate::discovery::{Image, config_entries};
@@ -98,12 +99,14 @@ impl RetentionSettings {
         let number = |key| config.number(key).map(u64::from);
         let volume = side.inventory.store_volume(component).ok().and_then(|(_, volume)| volume);
         let volume_bytes = volume.and_then(|volume| volume.claim_size.as_ref()).map(|size| size.value);
-        let is_batch_configurable = component.image().and_then(Image::version).is_none_or(Version::is_v5)
-            && !config.is_on("enableDLegerCommitLog");
+        let is_v5 = component.image().and_then(Image::version).is_none_or(Version::is_v5);
+        let layout = StoreLayout::from_config(is_v5, |key| config.value(key));
+        let is_batch_configurable = is_v5 && !layout.is_dledger;
         let number_if_supported = |key| number(key).filter(|_| is_batch_configurable);
         let retention = Retention {
             volume_bytes: volume_bytes.unwrap_or(0),
             is_volume_size_known: volume_bytes.is_some(),
+            layout,
             keeps_unconsumed: false,
             hours: number("fileReservedTime").unwrap_or(72),
             limit_percent: number_if_supported("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85),

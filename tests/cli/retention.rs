@@ -138,3 +138,17 @@ fn new_dledger_values_get_small_commit_log_files() {
     assert!(!output.stderr.contains("RMQ609"), "{}", output.stderr);
     assert!(output.success().contains("mappedFileSizeCommitLog=134217728"));
 }
+
+#[test]
+fn a_volume_must_hold_the_fixed_size_of_the_store() {
+    for (size, acl, is_reported) in [("192Mi", true, true), ("192Mi", false, false), ("380Mi", true, false)] {
+        let values =
+            format!("acl.enabled={acl},broker.persistence.size={size},broker.config.mappedFileSizeCommitLog=4194304");
+        let rendered = rmq(["render", "--set", &values]).run();
+        let linted = rmq(["lint", "-"]).stdin(rendered.stdout.as_str()).run();
+        for findings in [rendered.stderr, linted.stdout + &linted.stderr] {
+            assert_eq!(findings.contains("RMQ604"), is_reported, "{values}\n{findings}");
+            assert_eq!(findings.contains("252Mi"), is_reported, "{values}\n{findings}");
+        }
+    }
+}

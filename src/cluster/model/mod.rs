@@ -134,6 +134,8 @@ pub struct Brokers {
     pub(crate) misplaced: Option<(Fact<String>, String)>,
     /// The requested PVC size in bytes.
     pub(crate) claim_size: Option<Fact<u64>>,
+    /// The layout of the store, if values describe it. In manifests, `config` has all the keys that determine it.
+    pub(crate) layout: Option<super::store_size::StoreLayout>,
     /// The kind of address that the brokers advertise.
     pub(crate) advertised: Known<Fact<Advertised>>,
     /// How the brokers are exposed to external clients.

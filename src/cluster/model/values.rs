@@ -3,6 +3,7 @@
 use super::{
     Brokers, Console, Container, Controllers, Group, Member, Model, ModelSource, PodGroup, Proxies, WriteQuorum,
 };
+use crate::cluster::store_size::StoreLayout;
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Login, Process, Replication, Role, naming};
 use crate::values::{Acknowledge, AntiAffinity, Exposure, Mode, PersistenceType};
 
@@ -41,6 +42,7 @@ fn model_brokers(cluster: &Cluster) -> Brokers {
         // `rmq` always mounts the store volume at the right path.
         misplaced: None,
         claim_size: brokers.claim_size.clone(),
+        layout: Some(StoreLayout::new(cluster)),
         advertised: Ok(advertised_address_kind(cluster)),
         exposure: *cluster.external.exposure,
         // The Pods of each broker group, and the write quorum.

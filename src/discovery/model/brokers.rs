@@ -72,6 +72,7 @@ impl ModelBuilder<'_> {
                 (Fact { value: mount.volume.clone(), field, location: mount.location, section: None }, directory)
             }),
             claim_size: self.claim_size(component),
+            layout: None,
             exposure: self.exposure(workload),
         })
     }

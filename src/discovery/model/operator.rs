@@ -27,6 +27,7 @@ pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> B
         store: Ok(managed.store.clone()),
         misplaced: None,
         claim_size: if uses_pvc { workload.volumes.first().and_then(|volume| volume.claim_size.clone()) } else { None },
+        layout: None,
         advertised: Err(unknown_reason()),
         exposure: Exposure::Inside,
         pod_groups: (0..managed.groups.min(MAX_PODS)).map(pod_group).collect(),

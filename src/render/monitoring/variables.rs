@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use crate::cluster::acl_users::SYNC_COMPONENT;
-use crate::cluster::retention::{FULL_PERCENT, Retention};
+use crate::cluster::retention::Retention;
+use crate::cluster::store_size::FULL_PERCENT;
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::k8s::digest;
 use crate::render::objects::CLAIM_TEMPLATE_NAME;

@@ -2,7 +2,7 @@
 //!
 //! Sources, in RocketMQ 5.5.0: `DefaultMessageStore.CleanCommitLogService`.
 
-use crate::cluster::retention::FULL_PERCENT;
+use crate::cluster::store_size::FULL_PERCENT;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::status::format::{duration, printable};
 use crate::status::outcome::Outcome;
