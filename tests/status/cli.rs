@@ -21,7 +21,7 @@ fn exit_codes_and_json_follow_the_verdict() {
         let document: Value = serde_json::from_str(&output.stdout).unwrap();
         assert_eq!((output.code, &document["health"]), (code, &json!(health)));
         assert!(output.stdout.is_ascii() && output.stderr.is_empty(), "{}", output.transcript());
-        assert_eq!(document["checks"].as_array().unwrap().len(), 19);
+        assert_eq!(document["checks"].as_array().unwrap().len(), 21);
         assert_eq!(document["brokerGroups"][0]["name"], "rocketmq-broker");
     }
 }
