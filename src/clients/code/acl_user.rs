@@ -35,7 +35,7 @@ impl AclUsers {
     #[cfg_attr(not(feature = "cli"), expect(dead_code, reason = "only the command line can name a user"))]
     pub(crate) fn select(users: Option<&mut Self>, name: &str) -> Option<Diagnostic> {
         let mut suggestion = None;
-        if let Some(Self { declared, candidates }) = users {
+        if let Some((declared, candidates)) = users.map(|users| (&users.declared, &mut users.candidates)) {
             candidates.retain(|candidate| candidate == name);
             if !candidates.is_empty() {
                 return None;
