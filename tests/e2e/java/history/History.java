@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
  * Records what happens to the messages of one topic, for tests/e2e/src/rocketmq/history.
  *
  * <p>The topic's name ends with its kind. A message's key is its number, which also decides the
- * outcome of a transaction. The Go, Python and Node.js clients have the same rules.
- * Only the Java and Go clients have the kind `failing`.
+ * outcome of a transaction. The Go, Python and Node.js clients have the same rules. Only the Java
+ * and Go clients have the kind `failing`.
  */
 final class History {
     static final int ORDER_KEYS = 4;

@@ -90,7 +90,7 @@ final class RocketMqBroker implements Broker {
         }
     }
 
-    /** RocketMQ's cleaner of consume queues removes the queues, once their messages are deleted. */
+    /** The queues stay, as they do on replicas, so a group that returns gets equal offsets. */
     @Override
     public void removeGroup(String group) {
         for (String topic : topics().keySet()) {
