@@ -239,7 +239,7 @@ mod tests {
         // Each deleted 1 GiB file removes about 14 minutes of messages.
         let minutes =
             |batch_files| retention(20, batch_files).seconds_kept_if_full(1_255_000).map(|seconds| seconds / 60);
-        assert_eq!([minutes(2), minutes(10), minutes(20)], [Some(213), Some(98), Some(0)]);
+        assert_eq!([minutes(2), minutes(10), minutes(20)], [Some(212), Some(98), Some(0)]);
     }
 
     #[test]

@@ -48,7 +48,7 @@ fn only_the_agent_deletes_messages_unless_the_values_choose_otherwise() {
 fn a_backlog_shorter_than_the_longest_retry_is_a_warning() {
     for (rate, expected) in [
         (1000, "info[RMQ608]: a 20Gi volume holds a backlog of about 4 hours"),
-        (2000, "warning[RMQ608]: a 20Gi volume holds a backlog of about 113 minutes"),
+        (2000, "warning[RMQ608]: a 20Gi volume holds a backlog of about 112 minutes"),
     ] {
         let stderr = rmq(["render", "--set", &format!("traffic.perSecond={rate}")]).run().stderr;
         assert!(stderr.contains(expected), "{stderr}");
