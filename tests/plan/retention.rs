@@ -37,8 +37,8 @@ fn losing_the_agents_cleaner_is_a_loss_in_every_mode() {
 fn with_the_agents_cleaner_neither_traffic_nor_retention_is_a_loss() {
     for (new, severity, expected) in [
         ("broker: {config: {fileReservedTime: 1}}", Severity::Unreadable, "read again for 1 hours instead of 72"),
-        ("traffic: {perSecond: 1000}", Severity::Orphaned, "drops from about 378 hours to about 4 hours"),
-        ("traffic: {perSecond: 5000}", Severity::Outage, "drops from about 378 hours to about 45 minutes"),
+        ("traffic: {perSecond: 1000}", Severity::Orphaned, "drops from about 375 hours to about 4 hours"),
+        ("traffic: {perSecond: 5000}", Severity::Outage, "drops from about 375 hours to about 45 minutes"),
     ] {
         let result = assess("traffic: {perSecond: 10}", new);
         let text = plan_text(&result);
@@ -59,7 +59,7 @@ fn a_shorter_effective_retention_is_reported_with_both_durations() {
         (traffic_values(10, ""), base.clone(), "about 72 hours to about 35 hours"),
         (document(10), document(100), "about 72 hours to about 35 hours"),
         (base.clone(), traffic_values(200, ""), "about 35 hours to about 17 hours"),
-        (base.clone(), traffic_values(101, ""), "about 2130 minutes to about 2108 minutes"),
+        (traffic_values(101, ""), traffic_values(102, ""), "about 2088 minutes to about 2068 minutes"),
         (
             base.clone(),
             format!("traffic: {{perSecond: 100, size: 4Ki}}\n{DELETING}"),
