@@ -19,9 +19,10 @@ fn generate_java_client(text: &str) -> (String, Vec<String>) {
 fn rendered_manifests_keep_credentials_tls_and_names() {
     let values = read_example("accounts") + "clusterName: shop\ndns: {clusterDomain: k8s.example}\n";
     let (program, warnings) = generate_java_client(&render(&values).unwrap());
-    for expected in ["RMQ_SECRET_KEY", "RMQ_CA", "-c shop", ".mq.svc.k8s.example:9876", "\"orders\""] {
+    for expected in ["RMQ_SECRET_KEY", "RMQ_CA", "-c shop", ".mq.svc.k8s.example:9876"] {
         assert!(program.contains(expected), "{expected}");
     }
+    assert!(!program.contains("\"orders\""), "the program uses a real topic");
     assert_eq!(warnings, [""; 0]);
 }
 

@@ -55,9 +55,9 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
     for old in [render_as_live("", "") + &pvc, other_release + &render_as_live("", ""), restarted] {
         assert_eq!(plan_text(&assess(&old, "")), "No changes.\n");
     }
-    // The config checksums and the Job's name depend on the namespace. The plan must add no other object.
+    // The config checksums and the Jobs' names depend on the namespace. The plan must add no other object.
     let result = assess(&by_helm, "");
-    assert!(result.added == 1 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
+    assert!(result.added == 2 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
 }
 
 #[test]

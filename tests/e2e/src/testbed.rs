@@ -161,6 +161,11 @@ impl Testbed {
     }
 
     fn create_labelled_namespace(&self, name: &str, labels: &Value) -> Result<()> {
+        // The previous scenario may have only drained a namespace of this name.
+        wait_for("end of the namespace", Duration::from_secs(90), || {
+            let namespace = self.client().find(&format!("/api/v1/namespaces/{name}"))?;
+            Ok(namespace.is_none_or(|it| it["metadata"]["deletionTimestamp"].is_null()).then_some(()))
+        })?;
         let metadata = json!({"name": name, "labels": labels});
         self.client().create(&json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})).map(drop)
     }
