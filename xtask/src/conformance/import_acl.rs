@@ -193,7 +193,8 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
 fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
     let secrets = read_secrets(broker_home)?;
     let elements = |array: &Value| array.as_array().cloned().unwrap_or_default();
-    for projection in elements(&pod["volumes"]).iter().flat_map(|volume| elements(&volume["projected"]["sources"])) {
+    let sources = elements(&pod["volumes"]).into_iter().flat_map(|volume| elements(&volume["projected"]["sources"]));
+    for projection in sources.filter(|source| source["secret"].is_object()) {
         let name = &projection["secret"]["name"];
         let secret =
             secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
