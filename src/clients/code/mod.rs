@@ -1,7 +1,7 @@
 //! Generates sample clients. Each is a small producer and consumer with a build file, set up for a cluster's addresses.
 //!
 //! Each program is both starter code and a connection test. It sends messages, and succeeds only if it receives all of
-//! them. By default it uses no real topic or consumer group: see [`scope`].
+//! them. By default it uses no real topic or consumer group: see `scope`.
 //!
 //! **Invariant:** programs in the same language differ only in constants, comments and authentication.
 
