@@ -98,10 +98,12 @@ final class Admission {
             return false;
         }
         for (Map.Entry<String, Long> holder : current.groups.entrySet()) {
+            if (!isAtFront(holder.getValue())) {
+                break;
+            }
             String group = holder.getKey();
             // Another part of the same program may be the producer of the backlog.
-            if (isAtFront(holder.getValue())
-                    && !current.keys.containsKey(topic + "@" + group)
+            if (!current.keys.containsKey(topic + "@" + group)
                     && activity.runsOn(group, host, origin)) {
                 senderUntil.put(group, clock.getAsLong() + SENDER_MS);
                 return true;

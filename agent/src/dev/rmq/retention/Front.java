@@ -1,6 +1,7 @@
 package dev.rmq.retention;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,9 +13,10 @@ final class Front {
     /** No retry before this position is still to be copied. */
     final long passed;
 
-    /** The oldest hold of each consumer group, and of each {@code topic@group}. */
-    final Map<String, Long> groups = new HashMap<>();
+    /** The oldest hold of each consumer group, in the order of the log. */
+    final Map<String, Long> groups = new LinkedHashMap<>();
 
+    /** The oldest hold of each {@code topic@group}. */
     final Map<String, Long> keys = new HashMap<>();
 
     /** The oldest hold of each kind. */

@@ -144,7 +144,7 @@ public final class Retention {
                         Executors.newSingleThreadExecutor(Client::daemon));
 
         repeat("rmq-cleaner", ROUND_MS, this::clean);
-        repeat("rmq-readers", IDLE_SCAN_MS, this::askPeers);
+        repeat("rmq-readers", IDLE_SCAN_MS, this::updateReaders);
         repeat("rmq-disk", ROUND_MS, this::watchDiskAndReplication);
         repeat("rmq-groups", RULES_MS, this::readRules);
         log("the broker keeps messages until they are consumed");
@@ -163,7 +163,6 @@ public final class Retention {
             byte[] text = Files.readAllBytes(Paths.get(path.trim()));
             parts.groups.rules = new GroupRules(new String(text, StandardCharsets.UTF_8));
         }
-        parts.activity.forgetOld();
         return null;
     }
 
@@ -205,7 +204,8 @@ public final class Retention {
         return config.getBrokerRole() != BrokerRole.SLAVE && !isStopping;
     }
 
-    private Void askPeers() {
+    private Void updateReaders() {
+        parts.activity.forgetOld();
         if (peers.update(controller.getBrokerConfig().getNamesrvAddr())) {
             parts.groups.onPeers(peers.consumerGroups());
             readersElsewhere = peers.readers();

@@ -57,9 +57,8 @@ final class SendGate {
         int size = request.getBody() == null ? 0 : request.getBody().length;
         if (topic.startsWith(Readers.RETRY)) {
             String group = topic.substring(Readers.RETRY.length());
-            Map<?, ?> queues = (Map<?, ?>) locks.get(group);
             if (retention.parts.groups.admit(group)
-                    && !admission.admitsResend(group, queues != null && !queues.isEmpty(), size)) {
+                    && !admission.admitsResend(group, isOrdered(group), size)) {
                 return slowed(group);
             }
             return admit();
@@ -84,6 +83,14 @@ final class SendGate {
                     ResponseCode.SERVICE_NOT_AVAILABLE, retention.report.rejection());
         }
         return admit();
+    }
+
+    /** RocketMQ keeps the expired locks of a consumer that crashed. */
+    private boolean isOrdered(String group) {
+        Map<?, ?> queues = (Map<?, ?>) locks.get(group);
+        return queues != null
+                && queues.values().stream()
+                        .anyMatch(lock -> !Reflection.<Boolean>call(lock, "isExpired"));
     }
 
     private RemotingCommand admit() {
