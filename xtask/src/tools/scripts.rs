@@ -13,9 +13,12 @@ use crate::{cache, process};
 pub fn install_python_dependencies(dir: &Path) -> Result<(PathBuf, PathBuf)> {
     let requirements = std::fs::read_to_string(dir.join("requirements.txt"))?;
     let version = String::from_utf8(process::output(Command::new("python3").arg("--version"))?)?;
-    let libraries = cache::get_or_build("client-python-lib", &[&version, &requirements], |libraries| {
+    // The venv links to this path. A test container has the interpreter's directory, but no link that leads to it.
+    let print_path = "import os, sys; print(os.path.realpath(sys.executable), end='')";
+    let python = String::from_utf8(process::output(Command::new("python3").args(["-c", print_path]))?)?;
+    let libraries = cache::get_or_build("client-python-lib", &[&python, &version, &requirements], |libraries| {
         process::timed_step("libraries of the python client", || {
-            process::output(Command::new("python3").args(["-m", "venv"]).arg(libraries))?;
+            process::output(Command::new(&python).args(["-m", "venv"]).arg(libraries))?;
             let mut pip = Command::new(libraries.join("bin/python"));
             pip.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r"]);
             process::output(pip.arg(dir.join("requirements.txt"))).map(drop)
