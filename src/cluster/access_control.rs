@@ -1,4 +1,4 @@
-//! Who may connect, and which servers load the ACL provider (`agent/src/dev/rmq/acl`).
+//! Who may connect, and which servers load the ACL provider (`agent/acl`).
 
 use super::{Cluster, ConfigEntry, Role};
 

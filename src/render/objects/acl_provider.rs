@@ -1,4 +1,4 @@
-//! The ConfigMap with the ACL provider (`agent/src/dev/rmq/acl`), and how brokers and proxies mount it.
+//! The ConfigMap with the ACL provider (`agent/acl`), and how brokers and proxies mount it.
 
 use minijinja::context;
 

@@ -1,4 +1,4 @@
-//! Tells the agent whom to admit to the ports that have no ACL (`agent/src/dev/rmq/access`).
+//! Tells the agent whom to admit to the ports that have no ACL (`dev.rmq.ports` in `agent/server`).
 
 use minijinja::context;
 

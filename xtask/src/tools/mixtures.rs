@@ -21,7 +21,7 @@ pub fn build(client: &str) -> Result<Program> {
             java_program("tests/e2e/java/grpc", "GrpcMixture", &pom, jars)
         }
         "spring" => {
-            let jars = rocketmq::fetch_artifact_jars(SPRING_VERSION, &["spring-boot-starter"])?;
+            let jars = super::maven::fetch_rocketmq(SPRING_VERSION, &["spring-boot-starter"])?;
             java_program("tests/e2e/java/spring", "SpringMixture", SPRING_VERSION, jars)
         }
         "python" => {

@@ -1,7 +1,6 @@
 //! Downloads RocketMQ's published jars, and runs test classes against its config and ACL code.
 
 use std::ffi::OsString;
-use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -80,7 +79,7 @@ impl Release {
 
     /// Returns the directory with this version's jars.
     pub fn fetch_jars(&self) -> Result<PathBuf> {
-        fetch_artifact_jars(&self.version, &self.artifacts)
+        maven::fetch_rocketmq(&self.version, &self.artifacts)
     }
 
     /// Returns the class path with the test classes and this version's jars. Downloads and compiles them if needed.
@@ -99,40 +98,8 @@ pub fn fetch_all_releases() -> Result<()> {
     Ok(())
 }
 
-/// Returns the directory with the jars of these `rocketmq-` artifacts and their dependencies.
-pub fn fetch_artifact_jars(version: &str, artifacts: &[impl Display]) -> Result<PathBuf> {
-    maven::fetch_dependencies(
-        &format!("rocketmq-{version}"),
-        &format!("jars of RocketMQ {version}"),
-        &generate_pom(version, artifacts),
-    )
-}
-
-fn generate_pom(version: &str, artifacts: &[impl Display]) -> String {
-    let dependency = |artifact: String| {
-        let exclusions = if artifact == BENCHMARK_ARTIFACT {
-            "<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>"
-        } else {
-            ""
-        };
-        format!(
-            "<dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-{artifact}</artifactId>\
-             <version>{version}</version>{exclusions}</dependency>"
-        )
-    };
-    let dependencies: String = artifacts.iter().map(ToString::to_string).map(dependency).collect();
-    format!(
-        "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\
-         <groupId>rmq</groupId><artifactId>judge</artifactId><version>1</version><packaging>pom</packaging>\
-         <dependencies>{dependencies}</dependencies></project>\n"
-    )
-}
-
 /// The RocketMQ versions that the e2e tests run as servers. Every e2e run downloads the first version.
 pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
-
-/// The artifact with RocketMQ's benchmark programs. They need none of the dependencies of its other examples.
-const BENCHMARK_ARTIFACT: &str = "example";
 
 /// Returns the directory with the server and tool jars. It corresponds to `lib` in the official image.
 pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
@@ -142,9 +109,9 @@ pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
         artifacts.push("proxy");
     }
     if version == E2E_SERVER_VERSIONS[1] {
-        artifacts.push(BENCHMARK_ARTIFACT);
+        artifacts.push(maven::BENCHMARK_ARTIFACT);
     }
-    fetch_artifact_jars(version, &artifacts)
+    maven::fetch_rocketmq(version, &artifacts)
 }
 
 /// Returns the directory with the classes of the e2e test client, compiled for this version.

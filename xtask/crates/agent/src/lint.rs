@@ -1,4 +1,4 @@
-//! Checkstyle for the Java files, and `ShellCheck` for the scripts.
+//! Checkstyle and `javac` for the Java files, and `ShellCheck` for the scripts.
 
 use std::process::Command;
 
@@ -16,6 +16,17 @@ pub fn run_checkstyle() -> Result<()> {
     let errors = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success() && !report.contains("[ERROR]"), "\n{report}{errors}");
     Ok(())
+}
+
+/// Compiles the end-to-end tests' Java clients with all of `javac`'s warnings.
+pub fn lint_clients() -> Result<()> {
+    let output = tempfile::tempdir()?;
+    let mut javac = Command::new("javac");
+    // Disable the `options` lint, under which JDK 21 and later warn that Java 8 is obsolete.
+    javac.args(["--release", "8", "-encoding", "UTF-8", "-proc:none", "-Xlint:all,-options", "-Werror", "-d"]);
+    let jars = tools::CLIENT_LIBRARIES.iter().map(tools::Tool::fetch_jars).collect::<Result<Vec<_>>>()?;
+    javac.arg(output.path()).arg("-cp").arg(std::env::join_paths(jars.concat())?);
+    process::run(javac.args(project::client_files()?))
 }
 
 pub fn run_shellcheck() -> Result<()> {

@@ -2,11 +2,10 @@
 //!
 //! This crate is separate from `xtask`, because `xtask` depends on `rmq`, which embeds the jar that this crate builds.
 
-mod compile;
 mod format;
 mod jar;
-mod junit;
 mod lint;
+mod maven;
 mod pack;
 mod project;
 mod tools;
@@ -25,10 +24,10 @@ type Check = fn() -> Result<()>;
 const CHECKS: [(&str, Check); 6] = [
     ("formatting", format::check),
     ("Checkstyle", lint::run_checkstyle),
-    ("javac warnings", compile::lint_with_javac),
+    ("javac warnings", lint::lint_clients),
     ("ShellCheck", lint::run_shellcheck),
     ("committed jars", jar::verify_committed_jars),
-    ("JUnit", || junit::run(&[])),
+    ("JUnit", || maven::test(&[])),
 ];
 
 fn main() -> ExitCode {
@@ -55,7 +54,7 @@ fn run(args: &[&str]) -> Result<()> {
     match args {
         [] => jar::update_committed_jars(),
         ["fmt", files @ ..] => format::format_in_place(files),
-        ["test", classes @ ..] => junit::run(classes),
+        ["test", classes @ ..] => maven::test(classes),
         ["check"] => run_all_checks(),
         _ => bail!("unexpected arguments: {}\n{USAGE}", args.join(" ")),
     }

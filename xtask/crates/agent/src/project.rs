@@ -5,6 +5,9 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 use common::process;
 
+/// The modules of `agent/pom.xml`.
+pub const MODULES: [&str; 3] = ["core", "acl", "server"];
+
 /// Returns the absolute form of a path that is relative to `agent/`.
 pub fn agent_path(relative: &str) -> PathBuf {
     process::project_root().join("agent").join(relative)
@@ -25,9 +28,16 @@ pub fn find_files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 
 /// Returns all Java files: the program, its tests, and the newer end-to-end test clients.
 pub fn java_files() -> Result<Vec<PathBuf>> {
+    let mut files = client_files()?;
+    for module in MODULES {
+        files.extend(find_files(&agent_path(module).join("src"), "java")?);
+    }
+    Ok(files)
+}
+
+pub fn client_files() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    let clients = ["tests/e2e/acl", "tests/e2e/java/history", "tests/e2e/java/grpc", "tests/e2e/java/spring"];
-    for directory in ["agent/src", "agent/test"].into_iter().chain(clients) {
+    for directory in ["tests/e2e/acl", "tests/e2e/java/history", "tests/e2e/java/grpc", "tests/e2e/java/spring"] {
         files.extend(find_files(&process::project_root().join(directory), "java")?);
     }
     Ok(files)

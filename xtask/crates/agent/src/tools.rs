@@ -15,32 +15,17 @@ pub struct Tool {
     version: &'static str,
 }
 
-/// The Eclipse compiler. The bytes of the committed jar depend on this version, and not on the JDK that runs it.
-pub const ECLIPSE_COMPILER: Tool = Tool { group: "org.eclipse.jdt", artifact: "ecj", version: "3.46.100" };
-
 pub const FORMATTER: Tool =
     Tool { group: "com.google.googlejavaformat", artifact: "google-java-format", version: "2.0.0" };
 
-pub const CHECKSTYLE: Tool = Tool { group: "com.puppycrawl.tools", artifact: "checkstyle", version: "14.4.0" };
+pub const CHECKSTYLE: Tool = Tool { group: "com.puppycrawl.tools", artifact: "checkstyle", version: "14.6.0" };
 
-pub const JUNIT: Tool = Tool { group: "junit", artifact: "junit", version: "4.13.2" };
-
-/// The oldest RocketMQ that loads the ACL provider. The provider is compiled against it, and contains none of it.
-pub const ROCKETMQ: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-broker", version: "5.3.0" };
-
-/// The version that clusters run by default.
-pub const DEFAULT_ROCKETMQ: Tool = Tool { version: "5.5.0", ..ROCKETMQ };
-
-/// The gRPC client library, against which `javac` lints its end-to-end test client.
-pub const GRPC_CLIENT: Tool = Tool { group: "org.apache.rocketmq", artifact: "rocketmq-client-java", version: "5.1.0" };
-
-/// The Spring starter, against which `javac` lints its end-to-end test client.
-pub const SPRING_CLIENT: Tool =
-    Tool { group: "org.apache.rocketmq", artifact: "rocketmq-spring-boot-starter", version: "2.2.1" };
-
-pub fn test_class_path() -> Result<Vec<PathBuf>> {
-    Ok([JUNIT.fetch_jars()?, ROCKETMQ.fetch_jars()?].concat())
-}
+/// The libraries against which `javac` lints the end-to-end tests' clients. The Spring starter is the oldest of theirs.
+pub const CLIENT_LIBRARIES: [Tool; 3] = [
+    Tool { group: "org.apache.rocketmq", artifact: "rocketmq-broker", version: "5.3.0" },
+    Tool { group: "org.apache.rocketmq", artifact: "rocketmq-client-java", version: "5.2.2" },
+    Tool { group: "org.apache.rocketmq", artifact: "rocketmq-spring-boot-starter", version: "2.2.1" },
+];
 
 impl Tool {
     /// Returns the jars of this tool. The first call downloads them into the cache.

@@ -35,7 +35,7 @@ usage: cargo xtask TASK
   bench --cluster        compares the throughput of a rendered cluster with and without the agent, and flushing
   bench --acl            compares the throughput of brokers with and without rmq's ACL provider
   bench --forward        compares the brokers' CPU time per message with and without idle forwarding
-  agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)
+  agent                  builds the jars in agent/ reproducibly from their source (needs a JDK and Maven)
   agent fmt [FILE…]      formats the agent's Java files
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property
   agent check            checks formatting, lints and the committed jar, and runs the tests
