@@ -1,5 +1,8 @@
 package dev.rmq.broker.users;
 
+import org.apache.rocketmq.auth.authorization.model.Resource;
+import org.apache.rocketmq.auth.authorization.enums.Decision;
+import org.apache.rocketmq.common.action.Action;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,7 +36,8 @@ public class DamagedUsersTest {
         rules.initialize(config, null);
         try {
             users.createUser(User.of(name, "password")).join();
-            rules.createAcl(Acl.of(User.of(name), List.of())).join();
+            List<Resource> topics = List.of(Resource.ofTopic("orders"));
+            rules.createAcl(Acl.of(User.of(name), topics, List.of(Action.PUB), null, Decision.DENY)).join();
             return List.of(
                     users.listUser(null).join().size(), rules.listAcl(null, null).join().size());
         } finally {
