@@ -19,7 +19,18 @@ jobs:
   proof:
     uses: ./.github/workflows/ci.yml
 
+  # Reports a stale tests/e2e/passed.txt within minutes. `publish` would reject it only after the other jobs.
+  record:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        persist-credentials: false
+    - run: cargo xtask e2e --level core --check
+
   scheduled:
+    needs: record
     uses: ./.github/workflows/scheduled.yml
 
   build:

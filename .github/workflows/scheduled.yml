@@ -17,25 +17,27 @@ jobs:
       matrix:
         # Unit tests check that these lines cover every scenario, and every step that .ci/run omits.
         task:
-        - e2e --all --shard 1/10
-        - e2e --all --shard 2/10
-        - e2e --all --shard 3/10
-        - e2e --all --shard 4/10
-        - e2e --all --shard 5/10
-        - e2e --all --shard 6/10
-        - e2e --all --shard 7/10
-        - e2e --all --shard 8/10
-        - e2e --all --shard 9/10
-        - e2e --all --shard 10/10
+        - e2e --all --simulated --shard 1/12
+        - e2e --all --simulated --shard 2/12
+        - e2e --all --simulated --shard 3/12
+        - e2e --all --simulated --shard 4/12
+        - e2e --all --simulated --shard 5/12
+        - e2e --all --simulated --shard 6/12
+        - e2e --all --simulated --shard 7/12
+        - e2e --all --simulated --shard 8/12
+        - e2e --all --simulated --shard 9/12
+        - e2e --all --simulated --shard 10/12
+        - e2e --all --simulated --shard 11/12
+        - e2e --all --simulated --shard 12/12
         - e2e --all --real
         - e2e --real acl-defaults
-        - e2e argo-cd-defaults argo-cd argo-cd-labels argo-cd-unpinned
-        - e2e flux-defaults flux-helm-release flux-kustomization
-        - e2e chaos-soak
-        - e2e chaos-soak-others
-        - e2e endurance
-        - e2e gaps-beside-stock recovery-cost status-scale
-        - e2e change tests/e2e/values/changes/default.yaml tests/e2e/values/changes/longer-retention.yaml
+        - e2e apply fragments --exhaustive
+        - e2e acl-matrix --rocketmq 5.3.3
+        - e2e acl-matrix --rocketmq 5.4.0
+        - e2e acl-matrix forwarding --rocketmq 5.5.1
+        # These benchmarks also check for lost messages and wrong reports.
+        - bench --cluster gaps-beside-stock gaps-default-clients gaps-two-groups
+        - bench --cluster recovery-cost status-scale coordinator-footprint
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
         - prove faults launcher helm-values install kubectl-plugin
         - prove page page-applied
@@ -68,8 +70,8 @@ jobs:
       fail-fast: false
       matrix:
         task:
-        - e2e agent-cost flush-cost retention-cost
-        - e2e forwarding-idle acl-throughput
+        - bench --cluster agent-cost flush-cost retention-cost
+        - bench --cluster forwarding-idle acl-throughput
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     continue-on-error: true

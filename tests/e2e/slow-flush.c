@@ -1,4 +1,4 @@
-// Preloaded into brokers by the scenario `flush-cost`: while the store has a marker, each flush takes 2 ms longer.
+// Preloaded into brokers by the benchmark `flush-cost`: while the store has a marker, each flush takes 2 ms longer.
 
 #include <sys/syscall.h>
 #include <unistd.h>

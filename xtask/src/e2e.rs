@@ -5,7 +5,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use crate::conformance::clients::CLIENT_TEST_CLUSTERS;
@@ -45,17 +45,54 @@ pub const REAL_NODE_PREREQUISITES: &[Prerequisite] = &[
 /// The RocketMQ version that is downloaded for every run.
 const DEFAULT_ROCKETMQ_VERSION: &str = rocketmq::E2E_SERVER_VERSIONS[0];
 
-/// Replaces this process with the e2e runner, so that signals from the terminal go only to the runner.
+/// Runs `cargo xtask e2e`.
 pub fn run(args: &[String]) -> Result<()> {
-    let is_listing = args.iter().any(|arg| arg == "--list");
-    let mut program = if is_listing { Command::new(build_runner()?) } else { prepare_runner_command(args)? };
-    Err(program.args(args).exec()).context("cannot start the e2e runner")
+    let program = build_runner()?;
+    if args.iter().any(|arg| arg == "--list" || arg == "--check") {
+        return Err(Command::new(program).args(args).exec()).context("cannot start the e2e runner");
+    }
+    prerequisites::require(PREREQUISITES)?;
+    let query = |flags: &[&str]| -> Result<String> {
+        Ok(String::from_utf8(process::output(Command::new(&program).args(args).args(flags))?)?)
+    };
+    // Each batch is a list of scenarios that can use one testbed. A failed batch does not stop the later ones.
+    let batches = query(&["--batches"])?;
+    if batches.trim().is_empty() {
+        eprintln!("    no scenario is selected");
+    }
+    let mut failed_count = 0;
+    for batch in batches.split_whitespace() {
+        let result = build_tools(&query(&["--batch", batch, "--tools"])?).and_then(|tools| {
+            // The runner and its clusters must not outlive this process.
+            let mut runner = Command::new("setpriv");
+            runner.args(["--pdeathsig", "KILL"]).arg(&program).args(args).args(["--batch", batch]);
+            let status = runner.env("RMQ_E2E_TOOLS", tools.to_string()).status().context("cannot run setpriv")?;
+            ensure!(status.success(), "the e2e runner failed ({status})");
+            Ok(())
+        });
+        if let Err(error) = result {
+            eprintln!("xtask: {error:#}");
+            failed_count += 1;
+        }
+    }
+    ensure!(failed_count == 0, "{failed_count} of {} e2e batches failed; see above", batches.lines().count());
+    Ok(())
 }
 
-/// Runs the e2e runner as a child process. `args` names scenarios or `--all`; if empty, the default scenarios run.
+/// Like [`run`], for other tasks.
 pub fn run_scenarios(args: &[&str]) -> Result<()> {
-    let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
-    process::run(prepare_runner_command(&args)?.args(&args))
+    run(&args.iter().map(|arg| (*arg).to_owned()).collect::<Vec<_>>())
+}
+
+/// Runs the named benchmarks that need a cluster. `args` may also have flags of `cargo xtask e2e`.
+pub fn run_benchmarks(args: &[impl AsRef<str>]) -> Result<()> {
+    run_scenarios(&std::iter::once("--bench").chain(args.iter().map(AsRef::as_ref)).collect::<Vec<_>>())
+}
+
+/// Fails unless every push and core scenario has passed with the current agent and manifests.
+pub fn require_current_proof() -> Result<()> {
+    process::run(Command::new(build_runner()?).args(["--level", "core", "--check"]))
+        .context("cannot release without a current record of the core scenarios")
 }
 
 /// Applies `files` to an empty API server, and runs the shell commands that are saved in `commands_dir`.
@@ -74,17 +111,6 @@ pub fn fetch_tools() -> Result<()> {
     kubernetes::build()?;
     crds::download_all()?;
     rocketmq::E2E_SERVER_VERSIONS.iter().try_for_each(|version| rocketmq::compile_e2e_client(version).map(drop))
-}
-
-/// Builds the e2e runner and the tools that the scenarios in `args` need.
-/// Returns the command that starts the runner. The caller must add `args` to it.
-fn prepare_runner_command(args: &[String]) -> Result<Command> {
-    prerequisites::require(PREREQUISITES)?;
-    let program = build_runner()?;
-    let optional_tools = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
-    let mut command = Command::new(program);
-    command.env("RMQ_E2E_TOOLS", build_tools(&optional_tools)?.to_string());
-    Ok(command)
 }
 
 /// Builds the program that runs the scenarios.

@@ -4,7 +4,7 @@
 //!
 //! Flow: [`sandbox`] isolates the run in Linux namespaces. [`testbed`] starts the [`control_plane`], the [`network`]
 //! and the nodes, simulated ([`kubelet`]) or real ([`node`]). A [`scenario`] applies a [`release`], injects faults, and
-//! checks the result through [`rocketmq`]. [`report`] prints the outcomes.
+//! checks the result through [`rocketmq`]. [`report`] prints the outcomes, and [`proof`] records them.
 
 mod client_program;
 mod control_plane;
@@ -20,20 +20,26 @@ mod parallel;
 mod process;
 mod progress;
 mod prometheus;
+mod proof;
 mod release;
 mod report;
 mod rocketmq;
+mod runner;
 mod sandbox;
 mod scenario;
+mod selection;
 mod testbed;
 mod tools;
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
+use common::process::project_root;
 use node::NodeMode;
-use options::{ListMode, Options};
+use options::{Options, Query};
+use proof::{Record, Recorder};
+use scenario::Entry;
 use scenario::harness::Harness;
 use testbed::Testbed;
 use tools::Tool;
@@ -50,7 +56,7 @@ fn main() -> ExitCode {
         Some((first, [file])) if first == node::init::SUBCOMMAND => {
             node::init::run(file.as_ref()).map(|()| ExitCode::SUCCESS)
         }
-        _ => list_or_enter_sandbox(&args),
+        _ => answer_or_enter_sandbox(&args),
     };
     result.unwrap_or_else(|error| {
         eprintln!("e2e: {error:#}");
@@ -58,42 +64,33 @@ fn main() -> ExitCode {
     })
 }
 
-fn select_scenarios(options: &Options) -> Result<Vec<&'static scenario::Scenario>> {
-    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
-    Ok(match options.shard {
-        Some(shard) => shard.select(scenarios),
-        None => scenarios,
-    })
-}
-
-/// Handles `--list` and `--tools`; otherwise starts the run in the sandbox.
-fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
+/// Answers a query, or else starts the run in the sandbox.
+fn answer_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
     let options = Options::parse(args)?;
-    let scenarios = select_scenarios(&options)?;
-    match options.list {
+    let record = Record::read(&project_root())?;
+    let selected = selection::select(&options, &record)?;
+    match options.query {
         None => {
             // Build the Go producers now: inside the sandbox, there is no network from which to download Go modules.
-            if scenarios.iter().any(|scenario| scenario.tools.contains(&Tool::GoProducers)) {
+            if selected.iter().any(|entry| entry.needs(Tool::GoProducers)) {
                 client_program::build_go(&tools::Tools::from_environment()?)?;
             }
             return sandbox::enter(args);
         }
-        Some(ListMode::Scenarios) => {
-            let listed =
-                if options.scenarios.is_empty() && options.shard.is_none() { scenario::ALL } else { &scenarios };
-            for scenario in listed {
-                println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.description);
-            }
+        Some(Query::List) => print_list(&selected, &record),
+        Some(Query::Check) => record.ensure_current(selected.iter().map(Entry::name))?,
+        Some(Query::Batches) => {
+            let batches = selection::batches(selected);
+            let needs_one_testbed = options.keep || options.json.is_some();
+            let listed = batches.join("\n");
+            ensure!(batches.len() < 2 || !needs_one_testbed, "with --keep or --json, run these separately:\n{listed}");
+            println!("{listed}");
         }
-        Some(ListMode::Tools) => {
-            let real_nodes_tool = (options.nodes == NodeMode::Real).then_some(&Tool::RealNodes);
-            let needed: BTreeSet<String> = scenarios
-                .iter()
-                .flat_map(|scenario| scenario.tools)
-                .chain(real_nodes_tool)
-                .map(Tool::to_string)
-                .collect();
-            for tool in needed {
+        Some(Query::Tools) => {
+            let real_nodes = (options.nodes == Some(NodeMode::Real)).then_some(&Tool::RealNodes);
+            let tools = selected.iter().flat_map(|entry| entry.scenario.tools).chain(real_nodes).map(Tool::to_string);
+            let version = options.inputs.rocketmq.map(|version| format!("rocketmq {version}"));
+            for tool in tools.chain(version).collect::<BTreeSet<_>>() {
                 println!("{tool}");
             }
         }
@@ -101,17 +98,35 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+fn print_list(selected: &[Entry], record: &Record) {
+    for (claim, entry) in scenario::entries(scenario::CLAIMS).chain(scenario::entries(scenario::BENCHMARKS)) {
+        let name = entry.name();
+        if selected.iter().any(|it| it.name() == name) {
+            let [level, status] = [format!("{:?}", entry.level), format!("{:?}", record.status(name))];
+            let columns = format!("{claim:13} {name:23} {level:5} {status:8}").to_lowercase();
+            println!("{columns} {}", entry.scenario.description);
+        }
+    }
+}
+
 /// Starts the testbed, runs the scenarios and prints the report. This process must already be in the sandbox.
 fn run_in_sandbox(args: &[String]) -> Result<ExitCode> {
     let tools = tools::Tools::from_environment()?;
     let scratch = sandbox::ScratchDir::new()?;
     let options = Options::parse(args)?;
-    let scenarios = select_scenarios(&options)?;
+    let selected = selection::select(&options, &Record::read(&tools.project)?)?;
+    let recorder = options.ensure_recordable(|name| std::env::var_os(name).is_some()).and_then(|()| {
+        let is_moved = |entry: &Entry| tools.node_mode() == NodeMode::Real && !entry.needs(Tool::RealNodes);
+        ensure!(!selected.iter().any(is_moved), "--real replaces a scenario's simulated nodes");
+        Recorder::new(&tools.project)
+    });
+    let recorder =
+        recorder.inspect_err(|error| progress::log_progress(&format!("this run is not recorded: {error:#}")));
     let failure_logs = tools.project.join("target/e2e");
     let logs = options.logs.clone().unwrap_or_else(|| scratch.path("logs"));
     progress::log_progress("starting the control plane, three nodes and DNS");
     let mut harness = Harness::new(Testbed::start(&tools, &scratch, logs)?, options.inputs, failure_logs);
-    let report = scenario::run_all(&scenarios, &mut harness);
+    let report = runner::run_all(&selected, &mut harness, recorder.as_ref().ok());
     println!("\n{report}");
     if let Some(file) = &options.json {
         report.write(file)?;

@@ -1,31 +1,34 @@
 //! Command-line options.
 
 use std::path::PathBuf;
+use std::str::FromStr;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::node::NodeMode;
+use crate::scenario::Level;
 
-/// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
-const USAGE_FLAGS: &str =
-    "[--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--send-interval MS] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
-or:    e2e change OLD NEW [--orphan]";
-
-/// The parsed command line.
-#[derive(Debug, Default, PartialEq, Eq)]
+/// The parsed command line. docs/contributing/e2e.md describes the flags.
+#[derive(Debug, Default)]
 pub struct Options {
-    /// The names of the scenarios to run. If empty, the default scenarios run.
-    pub scenarios: Vec<String>,
-    /// `--all`: also run the scenarios that are skipped by default (`RunTier::All`).
-    pub all: bool,
-    /// Run only a part of the selected scenarios.
+    /// The names of scenarios and claims.
+    pub names: Vec<String>,
+    pub level: Option<Level>,
+    pub skip: Vec<String>,
+    /// Run only the scenarios whose proof is not current.
+    pub stale: bool,
+    /// Run the stalest scenarios for about this many minutes.
+    pub oldest: Option<u64>,
     pub shard: Option<Shard>,
-    /// Whether to use real or simulated nodes. Naming a scenario that needs real nodes also selects real nodes.
-    pub nodes: NodeMode,
+    /// Select only the scenarios for these nodes. Real nodes also run any scenario that is named.
+    pub nodes: Option<NodeMode>,
+    /// Select from the benchmarks. `cargo xtask bench` passes this.
+    pub bench: bool,
+    /// One line of [`Query::Batches`], which replaces the selection. `cargo xtask e2e` passes this.
+    pub batch: Option<String>,
     /// Keep the cluster running after the last scenario, until the process is killed.
     pub keep: bool,
-    /// List the scenarios (`--list`) or their required tools (`--tools`) instead of running them.
-    pub list: Option<ListMode>,
+    pub query: Option<Query>,
     /// The directory for container logs. By default, logs go to the scratch directory and are kept only on failure.
     pub logs: Option<PathBuf>,
     pub inputs: ScenarioInputs,
@@ -33,44 +36,47 @@ pub struct Options {
     pub json: Option<PathBuf>,
 }
 
-/// `--shard I/N`: every Nth scenario, starting with number I. Slow scenarios are adjacent, so this spreads them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// `--shard I/N`: part I of N.
+#[derive(Clone, Copy, Debug)]
 pub struct Shard {
-    number: usize,
-    count: usize,
+    pub number: usize,
+    pub count: usize,
 }
 
-impl Shard {
-    fn parse(text: &str) -> Option<Self> {
-        let (number, count) = text.split_once('/')?;
-        let (number, count) = (number.parse().ok()?, count.parse().ok()?);
-        (1..=count).contains(&number).then_some(Self { number, count })
-    }
+impl FromStr for Shard {
+    type Err = anyhow::Error;
 
-    pub fn select<T>(self, scenarios: Vec<T>) -> Vec<T> {
-        scenarios.into_iter().skip(self.number - 1).step_by(self.count).collect()
+    fn from_str(text: &str) -> Result<Self> {
+        let (number, count) = text.split_once('/').context("no slash")?;
+        let (number, count) = (number.parse()?, count.parse()?);
+        ensure!((1..=count).contains(&number));
+        Ok(Self { number, count })
     }
 }
 
-/// What to list instead of running scenarios.
+/// What to print about the selected scenarios, instead of running them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ListMode {
-    Scenarios,
-    /// The tools that the scenarios need. `cargo xtask e2e` reads this list.
+pub enum Query {
+    List,
+    /// An error unless each has a current proof. `cargo xtask release` asks this.
+    Check,
+    /// The scenarios of each testbed, one line each. `cargo xtask e2e` asks this.
+    Batches,
+    /// The required tools. `cargo xtask e2e` asks this.
     Tools,
 }
 
-/// Command-line inputs for the `manifests`, `commands` and `change` scenarios, which run only when named.
+/// The flags that change what a scenario does.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct ScenarioInputs {
     /// Files for the scenario `manifests`.
     pub manifests: Vec<PathBuf>,
     /// The directory for the scenario `commands`.
     pub commands: Option<PathBuf>,
-    /// The old and new values files for the scenario `change`.
-    pub change: Option<[PathBuf; 2]>,
-    /// What the `change` scenario does if the API server rejects the update of a StatefulSet.
-    pub on_rejection: OnRejection,
+    /// Whether `apply` and `fragments` run every case instead of a sample.
+    pub exhaustive: bool,
+    /// The RocketMQ version of `acl-matrix` and `forwarding`.
+    pub rocketmq: Option<String>,
     /// The seed of the `chaos` scenarios.
     pub seed: Option<u64>,
     /// The duration of `chaos-soak`.
@@ -79,101 +85,90 @@ pub struct ScenarioInputs {
     pub send_interval: Option<u64>,
 }
 
-/// What to do if the API server rejects the update of a StatefulSet.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum OnRejection {
-    /// Leave the StatefulSet unchanged.
-    #[default]
-    Keep,
-    /// Delete the StatefulSet with `--cascade=orphan` and create it again.
-    Orphan,
-}
-
 impl Options {
     pub fn parse(arguments: &[String]) -> Result<Self> {
         let mut options = Self::default();
-        let mut arguments = arguments.iter();
-        while let Some(argument) = arguments.next() {
-            let mut next_path =
-                || arguments.next().map(PathBuf::from).with_context(|| format!("{argument} takes a path"));
-            match argument.as_str() {
-                "--all" => options.all = true,
-                "--real" => options.nodes = NodeMode::Real,
-                "--shard" => {
-                    let shard = arguments.next().and_then(|text| Shard::parse(text));
-                    options.shard = Some(shard.context("--shard takes I/N, with I from 1 to N")?);
+        let rest = &mut arguments.iter();
+        while let Some(flag) = rest.next() {
+            match flag.as_str() {
+                "--all" => options.level = Some(Level::Full),
+                "--level" => {
+                    options.level = Some(match rest.next().map(String::as_str) {
+                        Some("push") => Level::Push,
+                        Some("core") => Level::Core,
+                        Some("full") => Level::Full,
+                        _ => bail!("--level takes push, core or full"),
+                    });
                 }
-                "--seed" => {
-                    let seed = arguments.next().and_then(|text| text.parse().ok());
-                    options.inputs.seed = Some(seed.context("--seed takes a whole number")?);
-                }
-                "--send-interval" => {
-                    let millis = arguments.next().and_then(|text| text.parse().ok());
-                    options.inputs.send_interval = Some(millis.context("--send-interval takes milliseconds")?);
-                }
-                "--minutes" => {
-                    let minutes = arguments.next().and_then(|text| text.parse().ok());
-                    options.inputs.minutes = Some(minutes.context("--minutes takes a whole number")?);
-                }
+                "--skip" => options.skip.push(value(flag, rest, "a scenario")?),
+                "--stale" => options.stale = true,
+                "--oldest" => options.oldest = Some(value(flag, rest, "minutes")?),
+                "--shard" => options.shard = Some(value(flag, rest, "I/N, with I from 1 to N")?),
+                "--real" => options.nodes = Some(NodeMode::Real),
+                "--simulated" => options.nodes = Some(NodeMode::Simulated),
+                "--bench" => options.bench = true,
+                "--batch" => options.batch = Some(value(flag, rest, "scenarios")?),
                 "--keep" => options.keep = true,
-                "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,
-                "--list" => options.list = Some(ListMode::Scenarios),
-                "--tools" => options.list = Some(ListMode::Tools),
-                "--logs" => options.logs = Some(next_path()?),
-                "--json" => options.json = Some(next_path()?),
-                "--manifests" => options.inputs.manifests.push(next_path()?),
-                "--commands" => options.inputs.commands = Some(next_path()?),
-                flag if flag.starts_with('-') => {
-                    bail!("no flag {flag}; usage: e2e [SCENARIO…] {USAGE_FLAGS}")
-                }
-                name => {
-                    if name == "change" {
-                        options.inputs.change = Some([next_path()?, next_path()?]);
-                    }
-                    options.scenarios.push(name.to_owned());
-                }
+                "--list" => options.query = Some(Query::List),
+                "--check" => options.query = Some(Query::Check),
+                "--batches" => options.query = Some(Query::Batches),
+                "--tools" => options.query = Some(Query::Tools),
+                "--logs" => options.logs = Some(value(flag, rest, "a path")?),
+                "--json" => options.json = Some(value(flag, rest, "a path")?),
+                "--manifests" => options.inputs.manifests.push(value(flag, rest, "a path")?),
+                "--commands" => options.inputs.commands = Some(value(flag, rest, "a path")?),
+                "--exhaustive" => options.inputs.exhaustive = true,
+                "--rocketmq" => options.inputs.rocketmq = Some(value(flag, rest, "a version")?),
+                "--seed" => options.inputs.seed = Some(value(flag, rest, "a whole number")?),
+                "--send-interval" => options.inputs.send_interval = Some(value(flag, rest, "milliseconds")?),
+                "--minutes" => options.inputs.minutes = Some(value(flag, rest, "a whole number")?),
+                _ if flag.starts_with('-') => bail!("unknown flag {flag}; `cargo xtask help` lists the flags"),
+                name => options.names.push(name.to_owned()),
             }
+        }
+        if options.query == Some(Query::List) && options.names.is_empty() {
+            options.level.get_or_insert(if options.oldest.is_some() { Level::Full } else { Level::Named });
         }
         Ok(options)
     }
+
+    /// Fails with the reason if the flags or the environment keep a run out of the record of proof.
+    pub fn ensure_recordable(&self, is_set: impl Fn(&str) -> bool) -> Result<()> {
+        ensure!(!self.bench, "benchmarks have no rows");
+        ensure!(self.inputs == ScenarioInputs::default(), "a flag changes the scenarios' inputs");
+        for variable in ["CI", "RMQ_BUDGETS", "RMQ_E2E_FROM", "RMQ_E2E_MUTANT", "RMQ_E2E_WITHOUT"] {
+            ensure!(!is_set(variable), "{variable} is set");
+        }
+        Ok(())
+    }
+}
+
+/// Parses the argument after `flag`.
+fn value<T: FromStr>(flag: &str, rest: &mut std::slice::Iter<String>, expected: &str) -> Result<T> {
+    rest.next().and_then(|text| text.parse().ok()).with_context(|| format!("{flag} takes {expected}"))
 }
 
 #[cfg(test)]
-mod tests {
+pub mod tests {
     use super::*;
 
-    fn parse(arguments: &[&str]) -> Result<Options> {
-        Options::parse(&arguments.iter().map(|argument| (*argument).to_owned()).collect::<Vec<_>>())
+    pub fn parse(arguments: &str) -> Result<Options> {
+        Options::parse(&arguments.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
     }
 
     #[test]
-    fn scenario_names_and_flags_can_be_interleaved() {
-        let options = parse(&["boot", "--logs", "out", "outside", "--all"]).unwrap();
-        assert_eq!(options.scenarios, ["boot", "outside"]);
-        assert!(options.all && !options.keep);
-        assert_eq!(options.logs, Some(PathBuf::from("out")));
+    fn invalid_flags_are_named() {
+        for arguments in ["--everything", "--json", "--level named", "--shard 0/3", "--shard 4/3", "--shard 1"] {
+            let error = parse(arguments).unwrap_err().to_string();
+            assert!(error.contains(arguments.split(' ').next().unwrap()), "{error}");
+        }
     }
 
     #[test]
-    fn each_scenario_is_in_exactly_one_shard() {
-        let select = |shard| parse(&["--shard", shard]).unwrap().shard.unwrap().select(vec![1, 2, 3, 4]);
-        assert_eq!(["1/3", "2/3", "3/3"].map(select), [vec![1, 4], vec![2], vec![3]]);
-        assert!(["0/3", "4/3", "1/0", "1"].iter().all(|shard| parse(&["--shard", shard]).is_err()));
-    }
-
-    #[test]
-    fn change_scenario_requires_two_paths() {
-        let options = parse(&["change", "old.yaml", "new.yaml", "boot"]).unwrap();
-        assert_eq!(options.scenarios, ["change", "boot"]);
-        assert_eq!(options.inputs.change, Some(["old.yaml", "new.yaml"].map(PathBuf::from)));
-        assert_eq!(options.inputs.on_rejection, OnRejection::Keep);
-        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().inputs.on_rejection, OnRejection::Orphan);
-        assert!(parse(&["change", "old.yaml"]).unwrap_err().to_string().contains("change takes a path"));
-    }
-
-    #[test]
-    fn unknown_flags_and_missing_paths_are_rejected() {
-        assert!(parse(&["--everything"]).unwrap_err().to_string().contains("no flag --everything"));
-        assert!(parse(&["--json"]).unwrap_err().to_string().contains("--json takes a path"));
+    fn only_default_inputs_outside_ci_are_recorded() {
+        let is_recorded = |arguments, set| parse(arguments).unwrap().ensure_recordable(|name| name == set).is_ok();
+        assert!(is_recorded("boot --logs out --oldest 5", ""));
+        assert!(!is_recorded("--minutes 1", "") && !is_recorded("--seed 2", "") && !is_recorded("--bench", ""));
+        assert!(!is_recorded("", "CI") && !is_recorded("", "RMQ_E2E_MUTANT"));
     }
 }

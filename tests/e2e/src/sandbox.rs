@@ -17,6 +17,8 @@ use crate::node::cgroup;
 /// The subcommand with which this program re-executes itself inside the namespaces.
 pub const SANDBOX_SUBCOMMAND: &str = "inside";
 
+pub const SCRATCH_PATH: &str = "/run/e2e";
+
 /// The path of a copy of this executable. A run uses the copy, so that a rebuild does not affect it.
 const EXECUTABLE_COPY: &str = "/run/e2e/program";
 
@@ -48,7 +50,7 @@ impl ScratchDir {
         ensure!(std::process::id() == 1, "`e2e {SANDBOX_SUBCOMMAND}` is not for the shell: run `cargo xtask e2e`");
         // `ip netns` stores its names in /run/netns. A private tmpfs hides them from other runs.
         mount_tmpfs(Path::new("/run"), "mode=755")?;
-        let scratch = Self(PathBuf::from("/run/e2e"));
+        let scratch = Self(PathBuf::from(SCRATCH_PATH));
         std::fs::create_dir(&scratch.0)?;
         std::fs::create_dir("/run/netns")?;
         std::fs::copy("/proc/self/exe", EXECUTABLE_COPY).context("cannot copy this program")?;

@@ -47,10 +47,11 @@ pub fn run(args: &[String]) -> Result<()> {
         [flag] if flag == "--post-render" => return benchmark_post_render().and_then(ensure_budgets_met),
         [flag] if flag == "--helm-plugin" => return helm_plugin::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--cluster" => {
-            return e2e::run_scenarios(&["agent-cost", "flush-cost", "retention-cost", "recovery-cost"]);
+            return e2e::run_benchmarks(&["agent-cost", "flush-cost", "retention-cost", "recovery-cost"]);
         }
-        [flag] if flag == "--acl" => return e2e::run_scenarios(&["acl-throughput"]),
-        [flag] if flag == "--forward" => return e2e::run_scenarios(&["forwarding-idle"]),
+        [flag, names @ ..] if flag == "--cluster" => return e2e::run_benchmarks(names),
+        [flag] if flag == "--acl" => return e2e::run_benchmarks(&["acl-throughput"]),
+        [flag] if flag == "--forward" => return e2e::run_benchmarks(&["forwarding-idle"]),
         [] => DEFAULT_RUN_COUNT,
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
         _ => bail!("unknown arguments; `cargo xtask help` lists those of `bench`"),

@@ -10,7 +10,7 @@ use std::process::Command;
 use anyhow::{Context, Result, bail, ensure};
 
 use super::{CHECKSUMS_FILE, VERSION, read_with_version, sha256_hex, write};
-use crate::process;
+use crate::{e2e, process};
 
 /// The file name of the krew manifest.
 const KREW_MANIFEST_FILE: &str = "rmq.yaml";
@@ -19,21 +19,38 @@ const SIGNATURE_EXTENSIONS: [&str; 3] = ["prov", "asc", "gpg"];
 /// The metadata files of Helm plugins and charts.
 const HELM_METADATA_FILES: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
+/// A gpg key, and its `GNUPGHOME` if that is not the user's.
+#[derive(Clone, Copy)]
+pub struct GpgKey<'a> {
+    pub name: &'a str,
+    pub home: Option<&'a Path>,
+}
+
+impl GpgKey<'_> {
+    fn gpg(self) -> Command {
+        let mut gpg = Command::new("gpg");
+        gpg.arg("--batch").envs(self.home.map(|home| ("GNUPGHOME", home)));
+        gpg
+    }
+}
+
 /// Runs `cargo xtask release`: writes checksums, the krew manifest and optional signatures, and prints the checksums.
+/// Writes nothing unless the core scenarios have passed with the current agent and manifests.
 pub fn run(args: &[String]) -> Result<()> {
     let (dir, url, gpg_key) = match args {
         [dir, url] => (Path::new(dir), url, None),
-        [dir, url, gpg_key] => (Path::new(dir), url, Some(gpg_key)),
+        [dir, url, name] => (Path::new(dir), url, Some(GpgKey { name, home: None })),
         _ => bail!("usage: cargo xtask release DIR https://… [KEY]"),
     };
     ensure!(url.starts_with("https://"), "the download URL must start with https://, found {url}");
-    write_checksums_and_signatures(dir, Some(url.trim_end_matches('/')), gpg_key.map(String::as_str))?;
+    e2e::require_current_proof()?;
+    write_checksums_and_signatures(dir, Some(url.trim_end_matches('/')), gpg_key)?;
     print!("{}", fs::read_to_string(dir.join(CHECKSUMS_FILE))?);
     Ok(())
 }
 
 /// Writes the checksums. Also writes the krew manifest if `url` is given, and the signatures if `gpg_key` is given.
-pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Option<&str>) -> Result<()> {
+pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Option<GpgKey>) -> Result<()> {
     let mut checksums = compute_checksums(dir)?;
     if let Some(url) = url {
         let manifest = krew_manifest(&checksums, url)?;
@@ -52,8 +69,7 @@ pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Op
         }
     }
     write(&dir.join(format!("{CHECKSUMS_FILE}.asc")), &sign_with_gpg(gpg_key, "--detach-sign", lines.into())?)?;
-    let mut export = Command::new("gpg");
-    write(&dir.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", gpg_key]))?)
+    write(&dir.join("rmq.gpg"), &process::output(gpg_key.gpg().args(["--export", gpg_key.name]))?)
 }
 
 /// Returns the checksum of each release file, excluding checksums and signatures.
@@ -72,7 +88,7 @@ fn compute_checksums(dir: &Path) -> Result<BTreeMap<String, String>> {
 }
 
 /// Writes the signed `.prov` file of an archive, if the archive is a Helm plugin or chart.
-fn write_helm_provenance(dir: &Path, archive: &str, checksum: &str, gpg_key: &str) -> Result<()> {
+fn write_helm_provenance(dir: &Path, archive: &str, checksum: &str, gpg_key: GpgKey) -> Result<()> {
     let Some(metadata) = read_helm_metadata(&dir.join(archive))? else { return Ok(()) };
     // A Helm provenance file has the metadata, then `...`, then the checksums.
     let text = format!("{metadata}\n...\nfiles:\n  {archive}: sha256:{checksum}\n");
@@ -118,8 +134,8 @@ fn read_helm_metadata(archive: &Path) -> Result<Option<String>> {
 }
 
 /// Signs `text` and returns gpg's armored output. `mode` is the flag `--clearsign` or `--detach-sign`.
-fn sign_with_gpg(gpg_key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
-    let mut gpg = Command::new("gpg");
-    gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", gpg_key, mode]);
+fn sign_with_gpg(gpg_key: GpgKey, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
+    let mut gpg = gpg_key.gpg();
+    gpg.args(["--armor", "--digest-algo", "SHA512", "--local-user", gpg_key.name, mode]);
     process::output_with_input(&mut gpg, text)
 }

@@ -70,7 +70,9 @@ fn provided(job: &Value, is_root: bool) -> Vec<(Prerequisite, Version)> {
 fn required(task: &str) -> Vec<Prerequisite> {
     let words: Vec<&str> = task.split_whitespace().collect();
     let suites: &[Suite] = match words[..] {
-        ["e2e", ..] => return [e2e::PREREQUISITES, e2e::REAL_NODE_PREREQUISITES, &[Prometheus]].concat(),
+        ["e2e", ..] | ["bench", "--cluster", ..] => {
+            return [e2e::PREREQUISITES, e2e::REAL_NODE_PREREQUISITES, &[Prometheus]].concat();
+        }
         ["test"] => &[Suite::Test],
         ["prove"] => &[Suite::Prove, Suite::ProveQuick],
         _ => &[],

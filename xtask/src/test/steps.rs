@@ -114,10 +114,10 @@ pub const STEPS: &[Step] = &[
     step("clients", ProveAll, "the programs of `rmq client` compile in every language", CLIENT_PREREQUISITES, clients::run),
     step("clients-all", ProveAll, "like `clients`, for every test cluster and client location", CLIENT_PREREQUISITES, clients::run_all),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
-    step("e2e", ProveQuick, "real clusters work with CoreDNS and ACL, and recover from misbehaving consumers", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
+    step("e2e", ProveQuick, "real clusters work with CoreDNS and ACL, and recover from misbehaving consumers", e2e::PREREQUISITES, || e2e::run_scenarios(&["--simulated", "--skip", "chaos"])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: a master is deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
-    step("e2e-all", ProveAll, "all e2e scenarios", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all"])),
+    step("e2e-all", ProveAll, "all e2e scenarios on simulated nodes", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all", "--simulated"])),
 ];
 
 /// Runs the Java agent's checks through `cargo xtask agent`, a separate program that builds without `rmq`.

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Result, bail};
 use serde::{Deserialize, Serialize};
 
+use crate::sandbox::SCRATCH_PATH;
 use crate::tools::Tools;
 
 /// Images that cannot be simulated, because their jars are not published. Their Pods stay Pending and are reported.
@@ -30,6 +31,11 @@ pub struct ImageContent {
     pub java_home: PathBuf,
 }
 
+/// Returns the directory in which a scenario can provide the jars of an image with another name than `rocketmq`.
+pub fn custom_jars_dir(image_name: &str) -> PathBuf {
+    Path::new(SCRATCH_PATH).join("images").join(image_name)
+}
+
 impl Image {
     /// Resolves an image reference to a simulated image. Fails for an unknown image, and for a RocketMQ version whose
     /// jars the tests do not have.
@@ -44,13 +50,14 @@ impl Image {
         if UNRUNNABLE_IMAGES.contains(&image_name) {
             return Ok(Self::NotRunnable);
         }
-        let jars = if image_name == "rocketmq" { tools.rocketmq.get(tag) } else { None };
+        let custom_jars = Some(custom_jars_dir(image_name)).filter(|jars| jars.is_dir());
+        let jars = if image_name == "rocketmq" { tools.rocketmq.get(tag).cloned() } else { custom_jars };
         let Some(jars) = jars else {
             bail!("cannot run the image {reference}; a scenario must list each RocketMQ version in its `tools`");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));
         let java_home = tools.java_8_home.as_ref().unwrap_or(&tools.java_home).clone();
-        Ok(Self::RocketMq(ImageContent { home, jars: jars.clone(), java_home }))
+        Ok(Self::RocketMq(ImageContent { home, jars, java_home }))
     }
 }
 

@@ -112,6 +112,8 @@ assertions! {
     Stall = "stall",
     /// An idle broker has no busy thread, and no server's resource use grows under a constant load.
     Resources = "resources",
+    /// Every server has all of its repairs, except those that the scenario removes.
+    Repairs = "repairs",
     /// A run exercised every client, kind of message and fault that it claims to.
     Coverage = "coverage",
 }

@@ -22,7 +22,8 @@ usage: cargo xtask TASK
   dist [--host]          builds the release in target/packages/dist; Linux builds for Linux and Windows,
                          or with --host only for this machine
   release DIR URL [KEY]  adds checksums and the krew manifest to DIR, which has all platforms' archives;
-                         URL is their download location, and KEY is a gpg key that signs them
+                         URL is their download location, and KEY is a gpg key that signs them;
+                         fails unless the core scenarios have passed with the current agent and manifests
   launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher
   bench [SPAWNS]         compares the CPU time of `rmq render` with that of Helm, and measures the release sizes
   bench --page           measures the web UI's download size and typing latency in Chromium
@@ -33,6 +34,7 @@ usage: cargo xtask TASK
   bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
   bench --growth         checks that `render`, `lint`, `import` and `plan` take linear time and memory
   bench --cluster        compares the throughput of a rendered cluster with and without the agent, and flushing
+  bench --cluster NAME…  runs the named benchmarks on a cluster; --list lists them
   bench --acl            compares the throughput of brokers with and without rmq's ACL provider
   bench --forward        compares the brokers' CPU time per message with and without idle forwarding
   agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)
@@ -40,8 +42,11 @@ usage: cargo xtask TASK
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property
   agent check            checks formatting, lints and the committed jar, and runs the tests
   codegen [--check]      generates the reference pages for rules and values; --check lists stale files
-  e2e [SCENARIO…]        runs rendered clusters with real servers and a real control plane (Linux, root)
-      [--all] [--real] [--shard I/N] [--seed N] [--minutes N] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
+  e2e [SCENARIO|CLAIM…]  runs rendered clusters with real servers and a real control plane (Linux, root)
+      [--level push|core|full] [--all] [--stale] [--oldest MINUTES] [--shard I/N] [--skip SCENARIO]
+      [--real] [--simulated] [--list] [--check] [--keep] [--logs DIR] [--json FILE]
+      [--exhaustive] [--rocketmq VERSION] [--seed N] [--minutes N] [--send-interval MS]
+      [--manifests FILE]… [--commands DIR]
   judges [pin]           builds the reference tools that the tests run, into the user's cache directory;
                          pin writes go.mod and go.sum of the control plane
   fuzz [TARGET]          fuzzes a target for ten minutes, or lists the targets

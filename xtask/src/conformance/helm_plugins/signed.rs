@@ -20,7 +20,7 @@ impl TempGpgHome {
         Ok(Self(tempfile::Builder::new().permissions(std::fs::Permissions::from_mode(0o700)).tempdir()?))
     }
 
-    fn command(&self, program: impl AsRef<std::ffi::OsStr>, args: &[&str]) -> Command {
+    fn command(&self, program: &str, args: &[&str]) -> Command {
         let mut command = Command::new(program);
         command.args(args).env("GNUPGHOME", self.0.path());
         command
@@ -46,10 +46,8 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     let generate_key_args =
         ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
     process::output(&mut gpg.command("gpg", &generate_key_args))?;
-    let release_path = release.display().to_string();
-    process::output(
-        &mut gpg.command(std::env::current_exe()?, &["release", &release_path, PLACEHOLDER_DOWNLOAD_URL, "rmq"]),
-    )?;
+    let key = dist::release::GpgKey { name: "rmq", home: Some(gpg.0.path()) };
+    dist::release::write_checksums_and_signatures(&release, Some(PLACEHOLDER_DOWNLOAD_URL), Some(key))?;
     let signature_file = format!("{}.asc", dist::CHECKSUMS_FILE);
     process::output(gpg.command("gpg", &["--verify", &signature_file, dist::CHECKSUMS_FILE]).current_dir(&release))?;
 

@@ -1,0 +1,42 @@
+//! On real nodes, the master is deleted, killed and drained while a client sends.
+
+use anyhow::Result;
+
+use crate::report::measured::Measurements;
+use crate::scenario::availability::placement::drain_nodes;
+use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::{ROCKETMQ_5, Scenario, faults};
+use crate::testbed::BROKERS_PER_GROUP;
+use crate::tools::Tool;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "master-replaced",
+    description: "real nodes: the master's Pod is deleted, the next master is killed, and the node of the third is drained",
+    tools: &[ROCKETMQ_5, Tool::RealNodes],
+    run,
+};
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+    traffic.await_acknowledgements()?;
+    faults::ensure_replication_guard(release)?;
+
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
+    faults::ensure_routes_keep_master(release, BROKER_GROUP, || {
+        faults::stop_and_await_replacement(release, &master, measured)
+    })?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kill -9 {}", master.name))?;
+    faults::kill_and_await_restart(release, &master)?;
+    traffic.await_acknowledgements()?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+
+    drain_nodes(release, &mut traffic)?;
+    traffic.verify(measured)
+}

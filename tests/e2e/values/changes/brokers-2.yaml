@@ -1,2 +1,0 @@
-# Two brokers in the group.
-broker: {replicas: 2}

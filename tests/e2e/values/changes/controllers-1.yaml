@@ -1,2 +1,0 @@
-# A single controller.
-controller: {replicas: 1}

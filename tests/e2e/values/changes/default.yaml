@@ -1,2 +1,0 @@
-# Three brokers and three controllers.
-mode: controller

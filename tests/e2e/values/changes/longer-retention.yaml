@@ -1,4 +1,0 @@
-# A harmless change that restarts the brokers.
-mode: controller
-broker:
-  config: {fileReservedTime: 96}

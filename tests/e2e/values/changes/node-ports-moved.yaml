@@ -1,7 +1,0 @@
-# Like node-ports.yaml, with other ports.
-nodes:
-- {name: node1, address: 192.168.1.176}
-- {name: node2, address: 192.168.1.177}
-- {name: node3, address: 192.168.1.178}
-external: {type: nodePort}
-broker: {port: 30111, persistence: {type: local}}

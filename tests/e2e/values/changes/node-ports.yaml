@@ -1,7 +1,0 @@
-# Brokers behind node ports.
-nodes:
-- {name: node1, address: 192.168.1.176}
-- {name: node2, address: 192.168.1.177}
-- {name: node3, address: 192.168.1.178}
-external: {type: nodePort}
-broker: {persistence: {type: local}}

@@ -1,2 +1,0 @@
-# Another broker port.
-broker: {port: 11911}

@@ -1,2 +1,0 @@
-# A fixed master with replicas.
-mode: replicated

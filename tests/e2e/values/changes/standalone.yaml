@@ -1,2 +1,0 @@
-# One broker without replicas.
-mode: standalone
