@@ -11,7 +11,6 @@ use crate::scenario::installation::topics::{await_topics_created, check_queue_co
 use crate::scenario::security::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, run_in_toolbox};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "agent-off",
@@ -71,7 +70,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 fn await_steady_state(release: &Release, traffic: &Traffic) -> Result<()> {
     Assertion::Rollout.label_error(faults::await_all_rollouts(release))?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.await_acknowledgements()
 }
 

@@ -6,8 +6,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::Scenario;
 use crate::scenario::faults;
-use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test};
-use crate::testbed::BROKERS_PER_GROUP;
+use crate::scenario::harness::{Harness, check_smoke_test};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
@@ -29,6 +28,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::SmokeTest.check(!succeeded, || format!("it succeeded without a broker: {log}"))?;
     Assertion::SmokeTest
         .check(log.contains("FAILED: no message could be sent"), || format!("it does not say why: {log}"))?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     check_smoke_test(release)
 }

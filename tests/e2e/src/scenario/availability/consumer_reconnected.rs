@@ -7,12 +7,11 @@ use anyhow::Result;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::gaps::log_note;
 use crate::process::wait_for;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 

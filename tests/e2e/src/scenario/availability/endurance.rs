@@ -8,13 +8,12 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use nix::unistd::Pid;
 
-use super::gaps::log_note;
 use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::scenario::applications::{Applications, DELIVERY_TIMEOUT};
-use crate::scenario::harness::Harness;
+use crate::scenario::harness::{Harness, log_note};
 use crate::scenario::processes::{main_process, numbered_entries, sidecar_jvms};
 use crate::scenario::traffic::{ClientKind, unix_millis};
 use crate::scenario::workload::{Client, Part, Workload};

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::gaps::log_note;
 use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -16,13 +15,12 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::TopicStats;
 use crate::scenario::applications::{Applications, DELIVERY_TIMEOUT};
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::security::accounts::{self, ORDERS_PASSWORD};
 use crate::scenario::throughput::{self, Producers};
 use crate::scenario::traffic::ClientKind;
 use crate::scenario::workload::{Client, Part, Workload};
 use crate::scenario::{ROCKETMQ_5, Scenario, availability::placement, connectivity::outside, faults, figures};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const ONCE: Scenario = Scenario {
@@ -160,7 +158,7 @@ fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> 
         faults::await_replacement(&release, &old_master)?;
         let exit_code = release.testbed.kubelet.last_termination(&old_master.uid).map(|end| end.exit_code);
         ensure!(kills_new_master || exit_code == Some(137), "the old master was not killed: {exit_code:?}");
-        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(&release)?;
     }
     applications.verify(DELIVERY_TIMEOUT, measured)?;
     harness.delete_release(&release)

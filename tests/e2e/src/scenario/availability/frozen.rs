@@ -17,7 +17,6 @@ use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::durability::controllers::{ensure_no_election, group_state};
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, security::accounts};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
@@ -41,18 +40,18 @@ const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 /// frozen broker is restarted.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, _) = accounts::install(harness, &RENDER_ARGS, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let (first_master_address, first_master) = faults::await_master(&release, BROKER_GROUP)?;
     let read_only_at_start = check_brokers_read_only(&release).context("after the start");
     let replica = faults::stop_and_await_replacement(&release, &first_master, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     assertion::combine_checks([
         read_only_at_start,
         check_brokers_read_only(&release).context("after a switchover"),
         check_stale_switchover_ignored(&release, &first_master_address),
         Assertion::Restart.label_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     harness.delete_release(&release)
 }
 

@@ -13,9 +13,8 @@ use crate::report::measured::Measurements;
 use crate::scenario::durability::controllers::{ensure_no_election, group_state};
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
@@ -34,8 +33,7 @@ const MASTER_STOP_COUNT: usize = 3;
 /// and checks that no acknowledged message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     let initial_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
     let load_topics = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     log_progress(&format!("{PRODUCER_COUNT} more senders without a pause"));
@@ -60,7 +58,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let text = format!("{sent} messages beside the counted ones");
     log_progress(&text);
     measured.notes.push(text);
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.verify(measured)
 }
 
@@ -72,7 +70,7 @@ fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
         traffic.record_fault(&format!("SIGTERM {}", master.name))?;
         release.testbed.client().delete(&master.object_reference(), &json!({}))?;
         faults::await_replacement(release, &master)?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
     }
     traffic.await_acknowledgements()
 }

@@ -5,15 +5,13 @@ use std::time::Duration;
 use anyhow::Result;
 use serde_json::Value;
 
-use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::combine_checks;
 use crate::report::measured::Measurements;
 use crate::scenario::durability::controllers::leader_controller;
-use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, figures, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "gaps",
@@ -86,7 +84,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut checks = Vec::new();
     let release = harness.install_dedicated_cluster("gaps", &[], measured)?;
     for (fault, figure) in MASTER_FAULTS.into_iter().zip(stated) {
-        let median = measure_pause(start_with_idle_consumer(&release)?, fault, ROUNDS, measured)?;
+        let median = measure_pause(Traffic::start_with_idle_consumer(&release)?, fault, ROUNDS, measured)?;
         checks.extend(figure.map(|figure| figure.check_pause(fault.0, median)));
         status::expect_healthy(&release, measured)?;
     }
@@ -102,23 +100,15 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     combine_checks(checks)
 }
 
-/// Starts a client, and commits a consumer offset that must survive the faults.
-fn start_with_idle_consumer(release: &Release) -> Result<Traffic<'_>> {
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
-    Ok(traffic)
-}
-
 /// Keeps a killed master down until `rmq status` reports it.
 fn check_degraded_status(release: &Release, measured: &mut Measurements) -> Result<()> {
-    let mut traffic = start_with_idle_consumer(release)?;
+    let mut traffic = Traffic::start_with_idle_consumer(release)?;
     traffic.record_fault("kill -9 without a restart")?;
     let master = faults::kill_master(release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
     master.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)
 }
@@ -167,7 +157,7 @@ fn measure_pause(
         traffic.await_acknowledgements()?;
         traffic.record_fault(name)?;
         inject(traffic.release, measured)?;
-        faults::await_healthy(traffic.release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(traffic.release)?;
         std::thread::sleep(DNS_CACHE_TTL);
     }
     traffic.await_acknowledgements()?;
@@ -188,12 +178,6 @@ pub fn report_median_gap(measured: &mut Measurements, name: &str, mut gaps: Vec<
     let median_gap = median(&mut gaps);
     log_note(measured, format!("{name}: a median of {median_gap:.1} s without an acknowledgement, of {gaps:.1?}"));
     median_gap
-}
-
-/// Logs `text`, and adds it to the scenario's report.
-pub fn log_note(measured: &mut Measurements, text: String) {
-    log_progress(&text);
-    measured.notes.push(text);
 }
 
 fn kill_and_restart_master(release: &Release, _: &mut Measurements) -> Result<()> {

@@ -8,9 +8,8 @@ use anyhow::{Context, Result, ensure};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::Harness;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "native-libraries",
@@ -32,7 +31,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let pods = release.pods(component);
         faults::kill_and_await_restart(&release, pods.first().with_context(|| format!("no {component}"))?)?;
     }
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let after = list_extracted_libraries(&release)?;
     measured.notes.push(format!("libraries in /tmp: {after:?}"));
     ensure!(before == after, "the libraries in /tmp change from {before:?} to {after:?}");

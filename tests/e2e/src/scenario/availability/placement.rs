@@ -11,9 +11,9 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
+use crate::testbed::{NODES, Testbed};
 
 pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
     name: "five-members",
@@ -76,8 +76,7 @@ pub fn scheduler_message(pod: &Value) -> Option<String> {
 
 fn run_drain_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     drain_nodes(release, &mut traffic)?;
     traffic.verify(measured)
 }
@@ -99,7 +98,7 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     // Uncordon both nodes.
     testbed.cordon(first, false)?;
     testbed.cordon(second, false)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     check_broker_node_pinning(release)
 }
 

@@ -5,13 +5,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::gaps::log_note;
 use crate::process::wait_for;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::STALL_LIMIT;
 use crate::scenario::applications::{Applications, DELIVERY_TIMEOUT};
-use crate::scenario::harness::Harness;
+use crate::scenario::harness::{Harness, log_note};
 use crate::scenario::security::accounts;
 use crate::scenario::traffic::ClientKind;
 use crate::scenario::workload::{Client, Part, Workload};

@@ -17,7 +17,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::{NODES, Testbed, ZONE_LABEL};
 
@@ -149,8 +149,7 @@ fn check_zone_outage(harness: &mut Harness, measured: &mut Measurements) -> Resu
     let values = ["--set", "zones=3,console.enabled=false,toolbox.enabled=false"];
     let release = harness.install_dedicated_cluster("zone-outage", &values, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, REPLICAS)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     let zone = zones.get(master.node.as_str()).context("the master's node has no zone")?;
     let prediction = predict(&release, &["--without", zone])?;

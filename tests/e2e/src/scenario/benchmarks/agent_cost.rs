@@ -7,11 +7,10 @@ use anyhow::{Result, ensure};
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
-use crate::scenario::availability::gaps::{log_note, median};
-use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN};
+use crate::scenario::availability::gaps::median;
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -68,7 +67,7 @@ fn measure_cluster(harness: &mut Harness, has_agent: bool, measured: &mut Measur
     // The agent has its own ACL provider, whose cost `acl-throughput` measures.
     let settings = format!("{SETTINGS},{OPEN},agent.enabled={has_agent}");
     let release = harness.install_dedicated_cluster("agent-cost", &["--set", &settings], measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     // A consumer finds a retry topic that is created later only at its next rebalance.
     let mut topics = ["plain", "failing", "failing-threaded", "due"].map(|name| MetadataEntry::topic(name, 8)).to_vec();
     topics.extend(["%RETRY%load-failing", "%RETRY%load-failing-threaded"].map(|name| MetadataEntry::topic(name, 1)));

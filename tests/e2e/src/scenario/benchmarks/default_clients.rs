@@ -20,10 +20,9 @@ use crate::rocketmq::ledger::gaps::{Fault, longest_gap_per_fault};
 use crate::scenario::availability::gaps::{
     DNS_CACHE_TTL, MASTER_FAULTS, MAX_UNTUNED_SEND_GAP, median, report_median_gap,
 };
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::Harness;
 use crate::scenario::traffic::{ClientKind, Traffic, unix_millis};
 use crate::scenario::{ROCKETMQ_5, Scenario, connectivity::proxies, faults, figures, installation::topics};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -122,7 +121,7 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
             log_progress(name);
             injected.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
             inject(release, measured)?;
-            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+            faults::await_full_group(release)?;
             sleep(DNS_CACHE_TTL);
             await_all_producers()?;
         }

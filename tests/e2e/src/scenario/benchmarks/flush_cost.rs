@@ -15,11 +15,11 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::scenario::aging::store_of;
-use crate::scenario::availability::gaps::{log_note, median};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::availability::gaps::median;
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, preload};
-use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
+use crate::testbed::{NODES, Testbed};
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -62,7 +62,7 @@ fn install(harness: &Harness, namespace: &str, flush: &str, measured: &mut Measu
         preload::add(testbed, objects, "slow-flush.c", BROKER_GROUP)
     })?;
     await_cluster_ready(&release, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     Ok(release)
 }
 

@@ -16,13 +16,11 @@ use crate::node::cgroup::CpuCgroup;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::durability::controllers::{ensure_no_election, group_state};
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::security::accounts::{self, ADMIN_CREDENTIALS};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -60,7 +58,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, authority) =
         accounts::install(harness, &["--set", ACL_TLS_VALUES, "--set-json", &declared], measured)?;
     topics::await_topics_created(&release)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let (steady_topic, load_topics) = names.split_first().context("no topics")?;
     let traffic = Traffic::connect_to_topic(
         &release,

@@ -13,9 +13,9 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
 use crate::rocketmq::ledger::gaps::{Fault, longest_gap_per_fault};
 use crate::rocketmq::ledger::parse_acked_messages;
-use crate::scenario::availability::gaps::{CRASH_AND_NODE_LOSS, DNS_CACHE_TTL, log_note, report_median_gap};
+use crate::scenario::availability::gaps::{CRASH_AND_NODE_LOSS, DNS_CACHE_TTL, report_median_gap};
 use crate::scenario::availability::two_groups::BROKER_GROUPS;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups};
+use crate::scenario::harness::{Harness, await_groups, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic, unix_millis};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics};
 use crate::testbed::BROKERS_PER_GROUP;
@@ -52,7 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             log_progress(name);
             injected.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
             inject(&release, measured)?;
-            faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+            faults::await_full_group(&release)?;
             sleep(DNS_CACHE_TTL);
         }
         for client in &clients {

@@ -13,7 +13,7 @@ use crate::report::measured::Measurements;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{Scenario, connectivity::outside, faults};
-use crate::testbed::{BROKERS_PER_GROUP, NODES};
+use crate::testbed::NODES;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "address-unpinned",
@@ -45,7 +45,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let sent = external.acknowledged_during(OUTAGE_TIME)?;
     Assertion::ExternalSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
     release.testbed.power_on_node(advertised_node)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     external.await_acknowledgements()?;
     in_cluster.verify(measured)?;
     harness.delete_release(&release)
@@ -85,7 +85,7 @@ fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
         pod.keep_down()?;
         faults::await_failover(release, BROKER_GROUP, &address)?;
         pod.allow_restart();
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
     }
     bail!("every broker runs where it is advertised")
 }

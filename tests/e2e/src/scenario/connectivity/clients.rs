@@ -21,7 +21,6 @@ use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness, THREE_NODES_ARGS, await_groups, check_smoke_test};
 use crate::scenario::traffic::create_topic;
 use crate::scenario::{ROCKETMQ_5, Scenario};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::{SampleClient, Tool};
 
 pub const BY_NAME: Scenario = Scenario {
@@ -118,7 +117,7 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
     let pod = faults::kill_master(release, BROKER_GROUP)?;
     run_all_clients(&clients(&hosts, "second"))?;
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     check_wrong_port_fails(&clients(&hosts, "wrong-port"))?;
     let merged = current_corefile(release)?;
     let after = merge_and_load_corefile(release, &merged, &["--remove"])?;

@@ -13,7 +13,7 @@ use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, MAX_EXTERNAL_SEND_GAP, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario};
-use crate::testbed::{BROKERS_PER_GROUP, NODES};
+use crate::testbed::NODES;
 
 pub const BY_NAME: Scenario = Scenario {
     name: "outside",
@@ -155,7 +155,7 @@ fn fail_nodes_under_load(
     traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{} is back", first_master.node))?;
     restore(release, &first_master.node)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     // The quorums then need the servers on the node that has returned.
     let replica =

@@ -8,12 +8,10 @@ use anyhow::Result;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::scenario::applications::Applications;
-use crate::scenario::availability::gaps::log_note;
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::traffic::unix_millis;
 use crate::scenario::workload::{Client, Part, Workload};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, processes};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -60,7 +58,7 @@ fn check(harness: &mut Harness, case: &Case, measured: &mut Measurements) -> Res
     let arguments = [&arguments[..], &["--set-json", &declaration]].concat();
     let release = harness.install_dedicated_cluster("acknowledge", &arguments, measured)?;
     let mut applications = Applications::start(&release, WORKLOAD)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     applications.await_acknowledgements(Duration::from_mins(2))?;
     applications.history.await_count(10, Duration::from_mins(1))?;
 

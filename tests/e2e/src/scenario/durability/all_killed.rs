@@ -13,9 +13,8 @@ use crate::report::measured::Measurements;
 use crate::scenario::aging::store_of;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario};
-use crate::testbed::BROKERS_PER_GROUP;
 
 /// The time for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
 const OFFSET_FLUSH_TIME: Duration = Duration::from_secs(6);
@@ -52,7 +51,7 @@ pub const NEW_CLUSTER: Scenario = Scenario {
 fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("new", &[], measured)?;
     check_smoke_test(&release)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     let epoch_file = store_of(&master)?.join("epochFileCheckpoint");
     // Two lines precede the entries: their number, and a checksum.
@@ -69,7 +68,7 @@ fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Res
     for pod in &brokers {
         pod.allow_restart();
     }
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     check_smoke_test(&release)?;
     harness.delete_release(&release)
 }
@@ -84,15 +83,13 @@ fn kill_all_servers(release: &Release) {
 /// Kills all servers `ROUNDS` times under load, and checks that no acknowledged message or consumer offset is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(release)?;
     std::thread::sleep(OFFSET_FLUSH_TIME);
     for _ in 0..ROUNDS {
         traffic.record_fault("kill -9 of everything")?;
         kill_all_servers(release);
         traffic.await_acknowledgements()?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
     }
     traffic.verify(measured)
 }

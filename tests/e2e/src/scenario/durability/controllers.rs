@@ -18,7 +18,7 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario};
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -46,8 +46,7 @@ const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 /// Empties the store of the leader controller, then kills the next leader and the master while a client produces.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     let (_, emptied) = leader_controller(release)?;
     traffic.record_fault(&format!("{}, the leading controller, loses its disk", emptied.name))?;
     emptied.keep_down()?;
@@ -70,7 +69,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     next_leader.allow_restart();
     master.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.verify(measured)
 }
 
@@ -88,8 +87,7 @@ const LIVENESS_WINDOW: Duration = Duration::from_secs(12);
 /// error there must not restart the controller, but `Apply task exception` must.
 fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     traffic.max_send_gap = Duration::from_mins(3);
     traffic.record_fault("every broker has seen more masters than the controllers")?;
     let brokers = release.pods("broker");
@@ -116,7 +114,7 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
         let snapshot = controller.snapshot();
         Ok((snapshot.restarts > 0 && snapshot.is_ready).then_some(()))
     })?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)
 }

@@ -27,7 +27,7 @@ const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("idle-epoch", &[], measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let entries = [MetadataEntry::topic(TOPIC, 1), MetadataEntry::consumer_group(GROUP)];
     release.with_admin_client(|cluster| create_and_await_sync(cluster, BROKER_GROUP, &entries, TIMEOUT))?;
 
@@ -44,7 +44,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
 
     former.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     controllers::elect(&release, &former)?;
     for body in &bodies {
         let received = wait_for(body, TIMEOUT, || {

@@ -16,7 +16,6 @@ use crate::scenario::Scenario;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -61,7 +60,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
-        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(&release)?;
         let was_restarted_before = !restarted.insert(pod.name.clone());
         if was_restarted_before {
             break;

@@ -7,9 +7,8 @@ use anyhow::Result;
 use crate::report::measured::Measurements;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{Scenario, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
@@ -23,15 +22,13 @@ pub const SCENARIO: Scenario = Scenario {
 /// master, up to and including one that has already restarted.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(release)?;
 
     let (_, first) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("SIGTERM {}", first.name))?;
     faults::stop_and_await_replacement(release, &first, measured)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
 
     let (master_address, second) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", second.name))?;
@@ -40,7 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
     second.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
 
     let mut restarted = BTreeSet::from([first.name.clone(), second.name.clone()]);
     loop {
@@ -49,7 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
         faults::kill_and_await_restart(release, &pod)?;
         traffic.await_acknowledgements()?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         if !restarted.insert(pod.name.clone()) {
             break;
         }

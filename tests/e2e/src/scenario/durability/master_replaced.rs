@@ -5,9 +5,8 @@ use anyhow::Result;
 use crate::report::measured::Measurements;
 use crate::scenario::availability::placement::drain_nodes;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -19,8 +18,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     faults::ensure_replication_guard(release)?;
 
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
@@ -29,13 +27,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         faults::stop_and_await_replacement(release, &master, measured)
     })?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
 
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", master.name))?;
     faults::kill_and_await_restart(release, &master)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
 
     drain_nodes(release, &mut traffic)?;
     traffic.verify(measured)

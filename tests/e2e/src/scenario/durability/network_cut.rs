@@ -11,7 +11,6 @@ use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
@@ -65,7 +64,7 @@ fn partition_master_and_verify(
     traffic.await_acknowledgements()?;
     std::thread::sleep(PARTITION_TIME.saturating_sub(begin.elapsed()));
     heal(&host)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.await_acknowledgements()?;
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)

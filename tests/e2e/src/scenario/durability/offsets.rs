@@ -14,7 +14,7 @@ use crate::rocketmq::cluster::{Cluster, ConsumerOffsets};
 use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::rocketmq::topics::{self, MetadataEntry};
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -43,8 +43,7 @@ const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("offsets", &[], measured)?;
     // Start a consumer: until the first pull, RocketMQ 5.5.0 replicates offsets itself, which would hide a failure.
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     let (master, _) = faults::await_master(&release, BROKER_GROUP)?;
     let revive_offsets = release.with_admin_client(|cluster| pop_without_ack(cluster, &master, traffic.topic()))?;
     let revive_replicated = await_replication(&release, &revive_offsets).context("the revive offset");
@@ -56,7 +55,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let killed = faults::kill_master(&release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     killed.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let all_offsets: ConsumerOffsets = revive_offsets.into_iter().chain(large_table).collect();
     await_replication(&release, &all_offsets).context("after the failover")?;
     traffic.verify(measured)?;

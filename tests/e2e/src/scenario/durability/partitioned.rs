@@ -19,7 +19,6 @@ use crate::report::measured::Measurements;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, MAX_SEND_GAP, MIN_MESSAGES, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const NAME_SERVER_PARTITION: Scenario = Scenario {
     name: "master-partitioned",
@@ -162,7 +161,7 @@ impl<'a> PartitionClients<'a> {
         // Report a failure of `fault` only at the end, together with any message loss.
         let fault_result = fault(&master);
         sleep(SETTLE_TIME);
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         await_acknowledgements()?;
         // Each election increments the master epoch.
         let elections = group_state(release, BROKER_GROUP)?.master_epoch - initial_epoch;

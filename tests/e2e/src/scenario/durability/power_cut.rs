@@ -14,7 +14,7 @@ use crate::scenario::aging::{data_files, store_of};
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::{BROKERS_PER_GROUP, NODES};
+use crate::testbed::NODES;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "power-cut",
@@ -47,7 +47,7 @@ const DAMAGES: [Damage; 4] = [
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let disks = Disks::mount(&harness.testbed, &harness.testbed.scratch.path(""))?;
     let release = harness.install_dedicated_cluster("power", &[], measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     let kubelet = &release.testbed.kubelet;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.max_send_gap = RECOVERY_TIMEOUT;
@@ -63,7 +63,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     kubelet.power_on(&master.node);
 
     for damage in DAMAGES {
-        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(&release)?;
         traffic.record_fault(&format!("all nodes lose power: {damage:?}"))?;
         cut_power(&release, &disks)?;
         for pod in release.pods("broker").iter().chain(&release.pods("controller")) {
@@ -74,7 +74,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         }
         traffic.await_acknowledgements()?;
     }
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.verify(measured)?;
     faults::ensure_repair(&release, "controller", "FlushedRaftLog")?;
     harness.delete_release(&release)

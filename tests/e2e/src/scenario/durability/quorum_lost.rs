@@ -8,9 +8,8 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{Scenario, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
@@ -27,8 +26,7 @@ const QUORUM_OUTAGE_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid).collect();
     traffic.record_fault("both followers are killed")?;
@@ -45,6 +43,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         pod.allow_restart();
     }
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.verify(measured)
 }

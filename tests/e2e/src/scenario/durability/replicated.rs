@@ -58,7 +58,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     first_replica.allow_restart();
     status::expect_problem(&release, "RMQ803", "Degraded: producers can send", measured)?;
     second_replica.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
     traffic.await_acknowledgements()?;
     status::expect_healthy(&release, measured)?;

@@ -12,8 +12,7 @@ use crate::report::measured::Measurements;
 use crate::scenario::Scenario;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::testbed::BROKERS_PER_GROUP;
+use crate::scenario::traffic::Traffic;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
@@ -32,9 +31,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let testbed = &release.testbed;
     let old_uids: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(release)?;
     let has_controllers = !release.pods("controller").is_empty();
     if has_controllers {
         // Use the StatefulSet rollout behaviour of Kubernetes before 1.37.
@@ -49,7 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         faults::rolling_restart(release, component)?;
         traffic.await_acknowledgements()?;
     }
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.await_acknowledgements()?;
     testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Current)?;
     let text = format!("the client after its own retries: {}", traffic.describe_send_errors()?);

@@ -16,7 +16,7 @@ use crate::report::measured::Measurements;
 use crate::scenario::Scenario;
 use crate::scenario::faults;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -36,9 +36,7 @@ const BLOCKED_TIME: Duration = Duration::from_secs(45);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(release)?;
     let (master_address, emptied_pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("{} loses its disk", emptied_pod.name))?;
     emptied_pod.keep_down()?;
@@ -53,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     } else {
         let port = master_vip_port(release)?;
         emptied_pod.host()?.with_blocked_port(port, || ensure_waits_for_metadata(release, &emptied_pod))?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         // The broker is in sync, so the controllers could elect it now.
         traffic.ensure_metadata_on(&master_address)?;
     }
@@ -80,7 +78,7 @@ fn master_vip_port(release: &Release) -> Result<u16> {
 
 fn restart_and_await_sync(release: &Release, pod: &PodHandle) -> Result<()> {
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(release)
 }
 
 /// Starts an emptied broker that cannot copy topics. It must report that, stay out of sync, and keep running.

@@ -252,7 +252,7 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     store_emptied::empty_directory(&store)?;
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     // Kill masters until the emptied broker is elected. The group has only two other brokers.
     let mut killed_masters = Vec::new();
     let master_name = || faults::await_master(release, BROKER_GROUP).map(|(_, master)| master.name.clone());
@@ -267,7 +267,7 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     for killed in &killed_masters {
         killed.allow_restart();
     }
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     run_clients(release, authority, "orders-second", ORDERS_PASSWORD)
 }
 

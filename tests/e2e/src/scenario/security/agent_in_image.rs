@@ -17,7 +17,7 @@ use crate::report::measured::Measurements;
 use crate::scenario::guide::NAMESPACE;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics};
-use crate::testbed::{BROKERS_PER_GROUP, Testbed};
+use crate::testbed::Testbed;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -59,7 +59,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     faults::kill_and_await_restart(&release, &master)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
 
     for (fault, tag, reason) in [
         ("an image with another agent", "5.5.0-other", "has the agent version 0123456789"),
@@ -68,7 +68,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.record_fault(fault)?;
         Assertion::Rollout.label_error(check_image_stops_pod(&release, tag, reason))?;
         traffic.await_acknowledgements()?;
-        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(&release)?;
     }
     // `status` reports a broker that lacks the replication guard or the ACL provider.
     wait_for("healthy status", Duration::from_secs(45), || {

@@ -19,7 +19,7 @@ use crate::scenario::guide::{GuideSession, NAMESPACE};
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics, observability::status};
-use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
+use crate::testbed::{NODES, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "production",
@@ -49,7 +49,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault("kill -9 of the master")?;
     faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
     traffic.await_acknowledgements()?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     status::expect_healthy(&release, measured)?;
     traffic.verify(measured)?;
     Assertion::Tls.label_error(check_other_ca_rejected(&release))?;

@@ -7,10 +7,9 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::authority::CertificateAuthority;
-use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::harness::{Harness, check_smoke_test};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "tls-switched",
@@ -25,8 +24,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
     let secret_data = authority.sign(&render_certificate(&release)?)?;
     release.add_secret(TLS_SECRET_NAME, &secret_data)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     for mode in ["offered", "preferred"] {
         traffic.record_fault(&format!("tls.mode: {mode}"))?;
         switch_tls_mode(&release, mode)?;
@@ -45,6 +43,6 @@ fn switch_tls_mode(release: &Release, mode: &str) -> Result<Release> {
     for component in ["namesrv", "controller", "broker"] {
         faults::await_rollout(release, component)?;
     }
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     Ok(changed)
 }

@@ -8,9 +8,8 @@ use crate::manifest::small_values_path;
 use crate::report::measured::Measurements;
 use crate::scenario::guide::GuideSession;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
@@ -30,9 +29,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(&release)?;
     let broker = release.pod(FAILED_BROKER)?;
     traffic.record_fault(&format!("{FAILED_BROKER} loses its disk"))?;
     broker.keep_down()?;
@@ -55,7 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         killed_master.allow_restart();
     }
     // All acknowledged messages are now read from the resynced broker.
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)

@@ -12,7 +12,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::guide::GuideSession;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::BROKERS_PER_GROUP;
 
@@ -35,9 +35,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&release, measured)?;
     let restart_counts = faults::pod_restart_counts(&release);
     let old_dirs = broker_store_dirs(&release);
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(&release)?;
     traffic.record_fault("the disks grow")?;
     let larger_size_yaml = guide.shell.read_code_block(GUIDE_PATH, "step: size")?;
     guide.write_values(&values.replacen("broker:\n", &larger_size_yaml, 1))?;
@@ -49,7 +47,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for pod in release.pods("broker") {
         if faults::await_master(&release, BROKER_GROUP)?.1.name == pod.name {
             faults::stop_and_await_replacement(&release, &pod, measured)?;
-            faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+            faults::await_full_group(&release)?;
         }
         guide.run_edited(DISK_GUIDE_PATH, "replace-broker", &[("rocketmq-broker-1", &pod.name)])?;
         guide.run_edited(DISK_GUIDE_PATH, "over", &[])?;
@@ -59,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let all_replaced = new_dirs.len() == BROKERS_PER_GROUP && new_dirs.is_disjoint(&old_dirs);
     Assertion::Commands.check(all_replaced, || format!("the disks were {old_dirs:?} and are {new_dirs:?}"))?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }

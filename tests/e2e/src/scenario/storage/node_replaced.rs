@@ -10,9 +10,9 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::guide::GuideSession;
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::{BROKERS_PER_GROUP, NODES, SPARE_NODE, Testbed};
+use crate::testbed::{NODES, SPARE_NODE, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "node-replaced",
@@ -35,8 +35,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = local_volume_values(testbed)?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     let (old_node, _) = NODES[1];
     let (spare_node_name, _) = SPARE_NODE;
     testbed.join_node(SPARE_NODE)?;
@@ -46,7 +45,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{old_node} is back"))?;
     testbed.join_node(NODES[1])?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.record_fault(&format!("{old_node} goes for good"))?;
     guide.run_steps(&["leave"])?;
     traffic.await_acknowledgements()?;
@@ -62,7 +61,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let master = faults::kill_master(&release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     master.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)?;
     testbed.restore_nodes()

@@ -14,7 +14,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::{ContainerStop, Measurements, Seconds};
 use crate::rocketmq::cluster::Cluster;
 use crate::scenario::durability::controllers::group_state;
-use crate::scenario::repairs;
+use crate::scenario::{harness::BROKER_GROUP, repairs};
 use crate::testbed::BROKERS_PER_GROUP;
 
 /// The exit code of a JVM that shuts down on SIGTERM.
@@ -65,6 +65,11 @@ pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Res
         Ok((state.in_sync_replicas.len() >= broker_count).then_some(()))
     });
     Assertion::OneMaster.label_error(in_sync)
+}
+
+/// Waits until the first broker group is healthy with all three brokers.
+pub fn await_full_group(release: &Release) -> Result<()> {
+    await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
 }
 
 /// Waits until all three brokers of a group have reached the master's current commit log offset.

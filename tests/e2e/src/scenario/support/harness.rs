@@ -77,7 +77,7 @@ impl Harness {
         if is_new {
             await_cluster_ready(release, measured)?;
         } else {
-            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+            faults::await_full_group(release)?;
         }
         Ok(release)
     }
@@ -199,6 +199,12 @@ pub fn await_groups(
     Assertion::Services.label_error(services::check_pod_services(release))?;
     measured.boot = Some(Seconds::from(release.applied.elapsed()));
     Ok(())
+}
+
+/// Logs `text`, and adds it to the scenario's report.
+pub fn log_note(measured: &mut Measurements, text: String) {
+    log_progress(&text);
+    measured.notes.push(text);
 }
 
 /// Fails unless the smoke test sends a message and reads it back.

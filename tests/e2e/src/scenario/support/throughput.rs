@@ -8,12 +8,11 @@ use anyhow::{Result, ensure};
 
 use crate::release::Release;
 use crate::report::measured::Measurements;
-use crate::scenario::availability::gaps::{log_note, median};
+use crate::scenario::availability::gaps::median;
 use crate::scenario::benchmarks::footprint::cpu_time;
 use crate::scenario::faults;
-use crate::scenario::harness::BROKER_GROUP;
+use crate::scenario::harness::{BROKER_GROUP, log_note};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const PRODUCER_COUNT: usize = 8;
 const WARM_UP_TIME: Duration = Duration::from_secs(20);
@@ -88,7 +87,7 @@ impl<'a> Producers<'a> {
     pub fn start_and_warm_up(release: &'a Release) -> Result<Self> {
         // Wait until all replicas are in sync. A master does not wait for out-of-sync replicas, so the rate would be
         // too high.
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
         let topics = client.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
         let producers = Self { client, topics, cpu_per_message: RefCell::default() };

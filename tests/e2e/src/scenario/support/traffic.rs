@@ -19,6 +19,7 @@ use crate::rocketmq::driver::replies::ProducerStats;
 use crate::rocketmq::ledger::gaps::{Fault, find_longest_gap, longest_gap_per_fault};
 use crate::rocketmq::ledger::{self};
 use crate::rocketmq::topics::{self, MetadataEntry};
+use crate::scenario::harness::BROKER_GROUP;
 pub use crate::scenario::java_client::ClientKind;
 use crate::scenario::java_client::start_java_client;
 
@@ -69,6 +70,18 @@ impl<'a> Traffic<'a> {
     /// Creates a topic on a broker group, and starts producing and consuming.
     pub fn start(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
         Self::connect(release, group, kind)?.start_workload()
+    }
+
+    /// Starts an in-cluster client on the first broker group, and waits until its sends are acknowledged.
+    pub fn start_in_cluster(release: &'a Release) -> Result<Self> {
+        let traffic = Self::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
+        traffic.await_acknowledgements().map(|()| traffic)
+    }
+
+    /// Like [`Self::start_in_cluster`], and commits a consumer offset that must survive the faults.
+    pub fn start_with_idle_consumer(release: &'a Release) -> Result<Self> {
+        let mut traffic = Self::start_in_cluster(release)?;
+        traffic.commit_idle_consumer_offset(BROKER_GROUP).map(|()| traffic)
     }
 
     /// Starts producing and consuming.

@@ -9,9 +9,9 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::{ledger, topics};
 use crate::scenario::availability::two_groups::BROKER_GROUPS;
 use crate::scenario::guide::GuideSession;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{Harness, await_cluster_ready};
 use crate::scenario::installation::deployments::toolbox_output;
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 
@@ -36,8 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     await_cluster_ready(&release, measured)?;
     let restart_counts = faults::pod_restart_counts(&release);
     // This client's topic is not declared in the values.
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     traffic.record_fault("one more group")?;
     let grown = guide.write_values(&two_groups)?;
     guide.run_steps(&["add", "topics", "look"])?;

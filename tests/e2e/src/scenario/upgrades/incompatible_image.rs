@@ -18,9 +18,8 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::cluster::Cluster;
 use crate::scenario::durability::controllers::group_state;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tools;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -51,9 +50,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     write_incompatible_jars(&harness.testbed.tools, &jars, &harness.testbed.scratch.empty_dir("classes")?)?;
     let release = harness.install_dedicated_cluster("incompatible", &[], measured)?;
     faults::await_all_rollouts(&release)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    faults::await_full_group(&release)?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     let mut others = release.pods("broker");
     // A StatefulSet updates its highest ordinal first.
     let first = others.pop().context("no brokers")?;
@@ -91,7 +89,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault("the image is reverted")?;
     release.apply(&release.objects)?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&release))?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)?;

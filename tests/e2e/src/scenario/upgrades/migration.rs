@@ -19,7 +19,7 @@ use crate::scenario::guide::{GuideSession, NAMESPACE};
 use crate::scenario::harness::{BROKER_GROUP, Harness, await_groups};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::{BROKERS_PER_GROUP, Testbed};
+use crate::testbed::Testbed;
 use crate::tools::Tool;
 
 pub const FROM_DLEDGER: Scenario = Scenario {
@@ -122,7 +122,7 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     let (_, master) = faults::await_master(&new, BROKER_GROUP)?;
     log_progress("kill -9 of the new master");
     faults::kill_and_await_restart(&new, &master)?;
-    faults::await_healthy(&new, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&new)?;
     migration.guide.run_steps(&["close", "wait", "back"])?;
     old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", BROKER_GROUP)?, &json!({}))?;
     migration.stop_and_verify_delivery(measured, DeliveryGuarantee::AtLeastOnce)

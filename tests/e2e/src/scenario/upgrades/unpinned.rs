@@ -17,7 +17,7 @@ use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready}
 use crate::scenario::packaging::helm::CHART;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, upgrades::upgrade};
-use crate::testbed::{BROKERS_PER_GROUP, Testbed};
+use crate::testbed::Testbed;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -89,7 +89,7 @@ impl Upgrade {
                 old.testbed.kubelet.ensure_no_failures()?;
                 Ok(old.pod(&pod.name).ok().filter(|new| new.uid != pod.uid && new.snapshot().is_ready))
             }))?;
-            faults::await_healthy(old, BROKER_GROUP, BROKERS_PER_GROUP)?;
+            faults::await_full_group(old)?;
         }
         Ok(())
     }
@@ -109,7 +109,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let [helm_3, helm_4] = Helm::all_versions(testbed)?;
     Assertion::Helm.label_error(upgrade::install(&helm_3, &cluster.old, &cluster.old_manifests))?;
     await_cluster_ready(&cluster.old, measured)?;
-    faults::await_healthy(&cluster.old, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&cluster.old)?;
     let mut traffic = cluster.start_traffic()?;
 
     for (helm, flag) in [(&helm_3, "--atomic"), (&helm_4, "--rollback-on-failure")] {
@@ -128,7 +128,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let corrected = apply_with_kubectl(&cluster, &format!("--set {}", upgrade::PIN))?;
     ensure!(corrected.status.success(), "{}", String::from_utf8_lossy(&corrected.stderr));
     Assertion::Rollout.label_error(faults::await_all_rollouts(&cluster.new))?;
-    faults::await_healthy(&cluster.new, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&cluster.new)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&cluster.new)

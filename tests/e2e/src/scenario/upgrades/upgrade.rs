@@ -17,10 +17,10 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::scenario::guide::GuideSession;
-use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::harness::{Harness, OPEN, await_cluster_ready};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::{BROKERS_PER_GROUP, Testbed};
+use crate::testbed::Testbed;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "upgraded",
@@ -48,16 +48,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let old = fs::read_to_string(testbed.tools.project.join(OLD_MANIFESTS))?;
     Assertion::ApiServer.label_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?;
     await_cluster_ready(&release, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    faults::await_full_group(&release)?;
+    let mut traffic = Traffic::start_with_idle_consumer(&release)?;
     traffic.record_fault("the current manifests are applied")?;
     let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     Assertion::Rollout
         .label_error(await_brokers_replaced(brokers).and_then(|()| faults::await_all_rollouts(&release)))?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)

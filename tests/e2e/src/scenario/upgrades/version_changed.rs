@@ -10,8 +10,8 @@ use crate::process::wait_for;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
-use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::harness::{Harness, OPEN};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
@@ -45,9 +45,7 @@ fn change_rocketmq_version(
     let guide = GuideSession::open(&harness.testbed, "docs/guides/upgrade.md")?;
     let small = fs::read_to_string(manifest::small_values_path(&harness.testbed.tools))?;
     fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\nacl: {{enabled: false}}\n{small}"))?;
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
-    traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
+    let mut traffic = Traffic::start_with_idle_consumer(&release)?;
     faults::ensure_replication_guard(&release)?;
     let plan = guide.step_output("plan")?;
     Assertion::Commands.check(plan.contains("rocketmq-broker"), || format!("the plan names no broker:\n{plan}"))?;
@@ -64,7 +62,7 @@ fn change_rocketmq_version(
         Ok((changed_count == BROKERS_PER_GROUP).then_some(()))
     });
     Assertion::Rollout.label_error(all_changed)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)

@@ -12,8 +12,8 @@ use super::{DELIVERY_TIMEOUT, await_recovery, install, prepare, resumption, star
 use crate::release::Release;
 use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
-use crate::scenario::availability::gaps::{log_note, median};
-use crate::scenario::harness::Harness;
+use crate::scenario::availability::gaps::median;
+use crate::scenario::harness::{Harness, log_note};
 use crate::scenario::{Scenario, faults, installation::topics, processes};
 
 pub const SCENARIO: Scenario = Scenario {

@@ -14,13 +14,11 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::topics::{MetadataEntry, create_and_await_sync};
 use crate::scenario::aging::{self, IdleTopics, ensure_equal_offsets, store_of};
 use crate::scenario::applications::{DELIVERY_TIMEOUT, check_topics, start_java_only};
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::durability::controllers::elect;
 use crate::scenario::durability::store_emptied::empty_directory;
-use crate::scenario::harness::{BROKER_GROUP, Harness, mode_settings};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note, mode_settings};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "idle-queues",
@@ -111,15 +109,14 @@ fn run_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
     idle.send(QUIET, 1)?;
     ensure_equal_offsets(&release, BROKER_GROUP)?;
 
-    let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(&release)?;
     traffic.record_fault("kill -9 the master, with the refilled broker left")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     idle.send(QUIET, 10)?;
     idle.ensure_delivered()?;
     master.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.verify(measured)?;
     drop(idle);
     harness.delete_release(&release)
@@ -129,7 +126,7 @@ fn install(harness: &mut Harness, mode: &str, measured: &mut Measurements) -> Re
     let (aging, mode) = (aging::arguments(), mode_settings(mode));
     let arguments: Vec<&str> = aging.iter().map(String::as_str).chain(["--set", &mode]).collect();
     let release = harness.install_dedicated_cluster("idle", &arguments, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     Ok(release)
 }
 
@@ -159,5 +156,5 @@ fn empty_replica(release: &Release) -> Result<(Arc<PodHandle>, Arc<PodHandle>)> 
 
 fn await_in_sync(release: &Release) -> Result<()> {
     faults::await_catch_up(release, BROKER_GROUP)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(release)
 }

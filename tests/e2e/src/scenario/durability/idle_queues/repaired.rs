@@ -11,14 +11,12 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::aging::{self, EVERY_HOUR, IdleTopics, LOG_FILE_SIZE, ensure_equal_offsets};
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::durability::controllers::elect;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, log_note};
 use crate::scenario::traffic::ClientKind;
 use crate::scenario::upgrades::unpinned::Upgrade;
 use crate::scenario::{Scenario, faults, observability::status, upgrades::upgrade};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "offsets-repaired",
@@ -39,7 +37,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let old = Release::from_objects(testbed, NAMESPACE, objects);
     Assertion::ApiServer.label_error(old.apply(&old.objects))?;
     await_cluster_ready(&old, measured)?;
-    faults::await_healthy(&old, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&old)?;
 
     let mut idle = IdleTopics::create(&old, &ClientKind::InCluster, &[QUIET])?;
     idle.expire()?;
@@ -56,7 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let arguments: Vec<&str> = aging.iter().map(String::as_str).chain(["--set", upgrade::PIN]).collect();
     let new = cluster.new.upgrade(&arguments)?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&new))?;
-    faults::await_healthy(&new, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&new)?;
     status::expect_problem(&new, OFFSETS_DIFFER, "", measured)?;
 
     // The upgrade may have left the right broker as master, which would hide a broken election step.

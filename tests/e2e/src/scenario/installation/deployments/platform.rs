@@ -13,9 +13,8 @@ use crate::release::Release;
 use crate::report::measured::Measurements;
 use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready};
 use crate::scenario::shell::Shell;
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -72,14 +71,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 fn check_failover(release: &Release, measured: &mut Measurements) -> Result<()> {
-    let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let mut traffic = Traffic::start_in_cluster(release)?;
     check_declared_ports(release, measured)?;
     traffic.record_fault("kill -9 of the master")?;
     let master = faults::kill_master(release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     master.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     traffic.verify(measured)?;
     // The servers log an exception that quotes this header.
     let header = "{\"code\":\"a \\\" b\u{1}\n\t主题";

@@ -29,7 +29,7 @@ use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
 use crate::scenario::security::accounts::TOPIC;
 use crate::scenario::traffic::Traffic;
 use crate::scenario::{faults, installation::topics, security::production};
-use crate::testbed::{BROKERS_PER_GROUP, NODES};
+use crate::testbed::NODES;
 
 const RUNBOOKS: &str = "docs/metrics.md";
 const RECOVER: &str = "docs/guides/recover.md";
@@ -135,7 +135,7 @@ impl OnCall<'_> {
     }
 
     fn await_healthy(&mut self) -> Result<()> {
-        faults::await_healthy(self.release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(self.release)?;
         self.traffic.await_acknowledgements()?;
         self.watcher.await_resolved()
     }

@@ -126,7 +126,7 @@ fn start_workload(traffic: &Traffic) -> Result<()> {
 
 /// Checks that there is no finding, and that the table agrees with the name servers and controllers.
 fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun> {
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     // On a busy machine, a request can time out. Only such an inconclusive run is repeated: any finding fails at once.
     let run = status.run_until("a conclusive report", |run| {
         let is_inconclusive = run.exit_code == EXIT_UNKNOWN && run.codes().is_empty();
@@ -218,7 +218,7 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
     run.check("exit code 1", run.exit_code == EXIT_PROBLEM)?;
     let in_sync = BROKERS_PER_GROUP - 1;
     run.check_table(&master, in_sync)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     Ok(run)
 }
 
@@ -277,8 +277,7 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
     let collector_args = ["--namesrv", addresses.as_str()];
     let status = StatusPipeline { collector_args: &collector_args, ..StatusPipeline::new(testbed, &name_servers[0]) };
 
-    let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    traffic.await_acknowledgements()?;
+    let traffic = Traffic::start_in_cluster(&release)?;
     let healthy = check_healthy(&release, &status)?;
     measured.notes.push(format!("healthy: {}", healthy.summary()));
 

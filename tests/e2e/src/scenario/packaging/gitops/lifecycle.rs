@@ -20,7 +20,7 @@ use crate::report::measured::Measurements;
 use crate::scenario::availability::two_groups::BROKER_GROUPS;
 use crate::scenario::guide::{GuideSession, NAMESPACE};
 use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test};
-use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::scenario::traffic::Traffic;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
 use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 use crate::tools::Tool;
@@ -123,8 +123,7 @@ impl<'a> Lifecycle<'a> {
     fn run(&mut self, measured: &mut Measurements) -> Result<()> {
         let release = self.repository.guide.write_values(&self.values)?;
         let secrets = objects::generated_secrets(self.testbed())?;
-        let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-        traffic.await_acknowledgements()?;
+        let mut traffic = Traffic::start_in_cluster(&release)?;
 
         traffic.record_fault("the agent is upgraded while a broker is evicted")?;
         self.upgrade_agent(&release)?;
@@ -240,7 +239,7 @@ impl<'a> Lifecycle<'a> {
             self.testbed().client().delete(&broken.object_reference(), &json!({}))?;
         }
         self.deployer.await_synced()?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
+        faults::await_full_group(release)
     }
 
     /// Shows that the tool corrects drift, and that `finds_drift` can return true.

@@ -8,10 +8,9 @@ use super::repository::{Build, Format, Repository};
 use super::{Deployer, PAGE, objects};
 use crate::report::measured::Measurements;
 use crate::scenario::guide::GuideSession;
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::Harness;
 use crate::scenario::upgrades::unpinned::Upgrade;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -30,7 +29,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     repository.push_manifests(&cluster.old_manifests)?;
     argo_cd.install()?;
     argo_cd.await_synced()?;
-    faults::await_healthy(&cluster.old, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&cluster.old)?;
     let claims = objects::claims(testbed)?;
     let mut traffic = cluster.start_traffic()?;
 
@@ -49,7 +48,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = repository.push(&pinned, Build::Current)?;
     argo_cd.notify()?;
     argo_cd.await_synced()?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     objects::ensure_claims(testbed, &claims)?;

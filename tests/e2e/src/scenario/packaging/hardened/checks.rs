@@ -23,7 +23,7 @@ use crate::scenario::faults;
 use crate::scenario::harness::{self, BROKER_GROUP};
 use crate::scenario::installation::apply::compare;
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
+use crate::testbed::{NODES, Testbed};
 
 /// How long to wait for the Pods to be scheduled. Scheduling normally takes a second.
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
@@ -258,7 +258,7 @@ impl HardenedChart {
         let is_blocked = rejected.contains("would violate the pod's disruption budget");
         Assertion::Budget.check(is_blocked, || format!("the drain of a second node was not refused: {rejected}"))?;
         testbed.restore_nodes()?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         traffic.verify(measured)
     }
 }

@@ -16,7 +16,6 @@ use crate::rocketmq::audit::audit_topic;
 use crate::scenario::harness::{self, BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{Scenario, faults};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -116,7 +115,7 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
         Ok((current.len() == before.len() && are_all_replaced).then_some(()))
     }))?;
     measured.notes.push(format!("hardened in {:.0} s", begin.elapsed().as_secs_f64()));
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     for old in &before {
         let node = release.pod(&old.name)?.node.clone();
         if !old.name.starts_with(BROKER_GROUP) {

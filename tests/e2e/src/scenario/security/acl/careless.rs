@@ -15,8 +15,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
-use crate::scenario::availability::gaps::log_note;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, check_smoke_test, log_note};
 use crate::scenario::security::accounts::check_anonymous_rejected;
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{
@@ -182,5 +181,5 @@ fn roll_out(release: &Release, arguments: &[&str], stopped: &[Arc<PodHandle>]) -
     let applied = Assertion::ApiServer.label_error(release.upgrade(arguments))?;
     stopped.iter().try_for_each(|pod| release.testbed.client().delete(&pod.object_reference(), &json!({})))?;
     Assertion::Rollout.label_error(faults::await_all_rollouts(&applied))?;
-    faults::await_healthy(&applied, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(&applied)
 }

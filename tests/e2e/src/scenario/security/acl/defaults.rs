@@ -14,12 +14,10 @@ use crate::process::{capture_stdout, wait_for};
 use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::scenario::availability::gaps::log_note;
-use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready, check_smoke_test};
+use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready, check_smoke_test, log_note};
 use crate::scenario::installation::deployments::{ensure_stored, send_messages};
 use crate::scenario::traffic::{ClientKind, Traffic, create_topic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "acl-defaults",
@@ -170,5 +168,5 @@ fn reinstall_without_secrets(release: &mut Release, measured: &mut Measurements)
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_cluster_ready(release, measured)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(release)
 }

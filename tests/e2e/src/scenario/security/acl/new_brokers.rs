@@ -107,14 +107,14 @@ fn elect_emptied_broker(release: &Release, expected: &str) -> Result<()> {
     emptied.keep_down()?;
     empty_directory(emptied.snapshot().volumes.get("store").context("a broker without a store")?)?;
     emptied.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
 
     // Without the other replica, only the emptied one can be elected.
     other.keep_down()?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP - 1)?;
     faults::kill_master(release, BROKER_GROUP)?.allow_restart();
     other.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     ensure!(faults::await_master(release, BROKER_GROUP)?.1.uid == emptied.uid, "{} is not elected", emptied.name);
 
     let found = access_on(release, &emptied.name)?;

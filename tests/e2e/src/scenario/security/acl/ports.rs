@@ -135,7 +135,7 @@ fn run_upgrade(harness: &mut Harness, measured: &mut Measurements) -> Result<()>
 
     let release = release.upgrade(&["--set", upgrade::PIN, "--set", "networkPolicy.enabled=false"])?;
     faults::await_all_rollouts(&release)?;
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     ensure_access(&release, &stranger, "controller", false)?;
     ensure!(group_state(&release, BROKER_GROUP)?.in_sync_replicas.len() == BROKERS_PER_GROUP, "a replica is missing");
     status::expect_healthy(&release, measured)?;

@@ -11,7 +11,6 @@ use crate::scenario::harness::{BROKER_GROUP, Harness, OPEN, await_cluster_ready}
 use crate::scenario::security::accounts::{ORDERS_PASSWORD, TOPIC, add_password_secrets, check_anonymous_rejected};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::topics, observability::status};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const UPGRADED: Scenario = Scenario {
     name: "upgraded-acl",
@@ -78,7 +77,7 @@ fn roll_out(old: &Release, release: &Release, steps: &[&str], measured: &mut Mea
         traffic.record_fault(step)?;
         let applied = Assertion::ApiServer.label_error(release.upgrade(&["--set", step]))?;
         Assertion::Rollout.label_error(faults::await_all_rollouts(&applied))?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         topics::await_topics_created(&applied)?;
     }
     Assertion::Accounts.label_error(check_anonymous_rejected(release))?;
@@ -86,7 +85,7 @@ fn roll_out(old: &Release, release: &Release, steps: &[&str], measured: &mut Mea
     traffic.record_fault("kill -9 of the master")?;
     faults::kill_master(release, BROKER_GROUP)?.allow_restart();
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)?;
     let proxy = ClientKind::Authenticated { name_servers: "rocketmq-proxy:8080".to_owned(), credentials: USER };

@@ -142,11 +142,11 @@ fn add_sync(installer: &Installer) -> Result<()> {
         wait_for("new brokers", 3 * CHANGE_TIMEOUT, || {
             Ok((repairs::count_installations(&release.pod_logs(BROKER_GROUP), "Retention") >= 3).then_some(()))
         })?;
-        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+        faults::await_full_group(release)?;
         run_in_toolbox(release, &format!("sh mqadmin updateUser -c DefaultCluster -u orders -p {}", ORDERS[1]))?;
     }
     faults::await_all_rollouts(release)?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     let log = release.pod_logs(SYNC_PODS);
     ensure!(log.contains("orders keeps a Deny rule on Topic:audit") && !log.contains("orders created"), "{log}");
     for change in ["user manual deleted", "password of orders changed"] {
@@ -225,7 +225,7 @@ fn revoke_while_down(installer: &Installer, clients: &[Traffic<'_>; 2], measured
         wait_for(&line, START_TIMEOUT, || Ok((release.pod_logs(log).matches(&line).count() > earlier).then_some(())))?;
         measured.notes.push(format!("{line}: {:.1} s after the broker's start", started.elapsed().as_secs_f64()));
     }
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(release)?;
     // Without the emptied replica, only the stale one can be elected.
     emptied.keep_down()?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP - 1)?;

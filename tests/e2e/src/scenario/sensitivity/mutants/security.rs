@@ -93,7 +93,7 @@ fn detect_blocked_replication(release: &Release) -> Result<()> {
         wait_for("replica that is left behind", TIMEOUT, || Ok((!is_in_sync()).then_some(())))?;
         ensure_never("it catches up", is_in_sync)
     })?;
-    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(release)
 }
 
 /// Checks that a proxy with wrong credentials does not become ready.

@@ -11,14 +11,12 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::availability::two_groups::BROKER_GROUPS;
 use crate::scenario::durability::controllers::group_state;
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::traffic::Traffic;
 use crate::scenario::workload::{Part, Workload};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::deployments};
-use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -112,7 +110,7 @@ fn rebuild(recovery: &Recovery, survivor: &str, lost: &[String]) -> Result<()> {
         recovery.set_aside(name)?;
         recovery.await_ready(name)?;
     }
-    faults::await_healthy(&recovery.release, BROKER_GROUP, BROKERS_PER_GROUP)
+    faults::await_full_group(&recovery.release)
 }
 
 /// Returns the other group's epoch, and the UID and restart count of each of its Pods.

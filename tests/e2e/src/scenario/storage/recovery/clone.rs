@@ -13,14 +13,12 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::History;
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::durability::chaos::Disks;
 use crate::scenario::guide::values_arguments;
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, log_note};
 use crate::scenario::traffic::Traffic;
 use crate::scenario::workload::Workload;
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, security::accounts};
-use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "cloned",
@@ -63,13 +61,13 @@ fn check_clone(
 ) -> Result<()> {
     let release = restore(harness, recovery, measured)?;
     ensure_isolated(&release, &recovery.release)?;
-    faults::await_healthy(&recovery.release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&recovery.release)?;
 
     // From here on, the clone replaces a lost cluster.
     harness.delete_release(&recovery.release)?;
     let mut applications = recovery.start_applications(&release, WORKLOAD)?;
     faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&release)?;
     applications.await_acknowledgements(TIMEOUT)?;
 
     let reader = Traffic::connect_to_topic(&release, "normal", &recovery.client()?)?;

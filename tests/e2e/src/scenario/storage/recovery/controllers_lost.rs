@@ -12,11 +12,10 @@ use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::scenario::applications::Applications;
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::durability::chaos::Disks;
 use crate::scenario::durability::controllers::leader_controller;
 use crate::scenario::guide::{NAMESPACE, values_arguments};
-use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
 use crate::scenario::traffic::Traffic;
 use crate::scenario::workload::{Client, Part, Workload};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, installation::deployments};
@@ -219,6 +218,6 @@ fn await_sends(recovery: &Recovery, applications: &mut Applications) -> Result<(
     for ordinal in 0..3 {
         recovery.await_ready(&broker(ordinal))?;
     }
-    faults::await_healthy(&recovery.release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    faults::await_full_group(&recovery.release)?;
     applications.await_acknowledgements(TIMEOUT)
 }

@@ -9,10 +9,9 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::topics::MetadataEntry;
-use crate::scenario::availability::gaps::log_note;
 use crate::scenario::benchmarks::agent_cost::SETTINGS;
 use crate::scenario::benchmarks::flush_cost::{RealVolumes, compare, warm_up};
-use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready};
+use crate::scenario::harness::{BROKER_GROUP, Harness, await_cluster_ready, log_note};
 use crate::scenario::{ROCKETMQ_5, Scenario, faults, processes};
 use crate::testbed::BROKERS_PER_GROUP;
 

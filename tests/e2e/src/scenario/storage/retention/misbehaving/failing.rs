@@ -10,7 +10,7 @@ use crate::report::assertion::{Assertion, combine_checks};
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::History;
 use crate::scenario::applications::create_name_server_services;
-use crate::scenario::availability::gaps::log_note;
+use crate::scenario::harness::log_note;
 use crate::scenario::traffic::{ClientKind, Traffic, unix_millis};
 use crate::scenario::workload::{Client, Part, Workload};
 
