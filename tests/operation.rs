@@ -115,17 +115,19 @@ fn binary_headers_get_a_warning_only_if_replicas_must_authenticate() {
 }
 
 #[test]
-fn only_brokers_that_load_the_guard_declare_it_and_get_its_alert() {
-    for (values, expected) in [
-        ("mode: controller", true),
-        ("broker: {coordinator: {enabled: false}}", true),
-        ("agent: {enabled: false}, acl: {enabled: false}", false),
-        ("mode: replicated", false),
+fn only_brokers_that_load_the_guard_declare_it_and_all_with_the_agent_get_the_alert() {
+    for (values, has_guard, has_alert) in [
+        ("mode: controller", true, true),
+        ("broker: {coordinator: {enabled: false}}", true, true),
+        ("agent: {enabled: false}, acl: {enabled: false}", false, false),
+        ("mode: replicated", false, true),
+        ("mode: standalone", false, true),
     ] {
         let values = format!("{{{values}, metrics: {{podMonitor: {{enabled: true}}, alerts: {{enabled: true}}}}}}");
-        assert_eq!(rendered_setting(&values, "rmqReplicationGuard") == ["expected"], expected, "{values}");
+        assert_eq!(rendered_setting(&values, "rmqReplicationGuard") == ["expected"], has_guard, "{values}");
         let rules = render_objects(&values, "PrometheusRule")[0].to_string();
-        assert_eq!(rules.contains("RocketMQGuardMissing"), expected, "{values}");
+        assert_eq!(rules.contains("RocketMQGuardMissing"), has_alert, "{values}");
+        assert_eq!(rules.contains("rmq_missing_repairs{"), has_alert, "{values}");
     }
 }
 

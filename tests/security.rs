@@ -49,7 +49,9 @@ fn the_provider_is_rendered_only_where_it_is_needed_or_requested() {
         ("version=5.3.3,mode=standalone".to_owned(), &["broker", "proxy"]),
         ("acl.enabled=false".to_owned(), &[]),
         ("version=5.5.1".to_owned(), &["broker", "proxy"]),
-        ("version=5.5.2".to_owned(), &[]),
+        ("version=5.5.2".to_owned(), &["broker", "proxy"]),
+        ("version=5.4.1,mode=standalone".to_owned(), &["broker", "proxy"]),
+        ("version=5.6.0,acceptUntestedVersion=5.6.0".to_owned(), &["broker", "proxy"]),
         (format!("version=5.5.2,{key}={PROVIDER}"), &["broker", "proxy"]),
         (format!("{key}=com.example.Provider"), &["proxy"]),
     ] {
@@ -58,7 +60,7 @@ fn the_provider_is_rendered_only_where_it_is_needed_or_requested() {
         assert_eq!(components_with(&objects, "/lib/rmq-acl.jar"), expected, "{settings}");
         assert_eq!(components_with(&objects, "\"rmq-acl.jar\":").is_empty(), expected.is_empty(), "{settings}");
     }
-    assert_eq!(findings(&format!("{ACL}version: 5.5.2")), ["warning[RMQ712]"]);
+    assert_eq!(findings(&format!("{ACL}version: 5.5.2")), [""; 0]);
     assert_eq!(components_with(&objects(ACL, "--only broker"), "\"rmq-acl.jar\":"), ["shared"]);
 }
 
@@ -140,7 +142,7 @@ fn plan_assesses_security_changes() {
         ("networkPolicy.clients=null", "Network access control is removed"),
         ("tls.verify=false", "no longer verify"),
         ("acl.enforce=false", "Access control is disabled"),
-        ("version=5.5.2", "The ACL provider is removed"),
+        ("broker.config.authorizationProvider=", "The ACL provider is removed"),
     ] {
         let new = rmq(&format!("render -f - --set {settings}"), PRODUCTION).success();
         let plan = Invocation::new(env!("CARGO_BIN_EXE_rmq"), ["plan", "old.yaml", "-", "--fail-on-unknown"]);

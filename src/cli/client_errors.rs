@@ -109,6 +109,19 @@ mod tests {
     }
 
     #[test]
+    fn the_line_about_a_repair_wins_over_the_cause_that_it_quotes() {
+        for (start, title) in
+            [("cannot start", "A required repair is missing"), ("starting", "An optional repair is missing")]
+        {
+            let log = format!(
+                "rmq-agent: {start} without the repair ClientWrites, which makes sends wait for replication: \
+                 java.lang.NoSuchMethodError: org.apache.rocketmq.store.CommitLog.handleHA"
+            );
+            assert_eq!(section(&log, Language::English).unwrap().lines().next(), Some(title));
+        }
+    }
+
+    #[test]
     fn every_listed_error_leads_to_its_own_section_in_both_languages() {
         let texts = |language| sections(language).map(|text| error_texts(text).collect()).collect::<Vec<Vec<_>>>();
         assert_eq!(texts(Language::English), texts(Language::Chinese));

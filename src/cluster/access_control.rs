@@ -64,11 +64,10 @@ impl Cluster {
         self.brokers.config_entry(PROVIDER_KEY).filter(|entry| *entry.value != PROVIDER_CLASS)
     }
 
-    /// Returns true if the servers of a role load `rmq`'s ACL provider. On an untested version, users can request
-    /// the provider by its class name.
+    /// Returns true if the servers of a role load `rmq`'s ACL provider: with ACL, or if the values name its class.
     pub(crate) fn loads_acl_provider(&self, role: Role) -> bool {
         let is_requested = self.brokers.config_entry(PROVIDER_KEY).is_some_and(|entry| *entry.value == PROVIDER_CLASS);
-        let is_needed = self.acl.is_some() && self.version.is_tested_with_acl_provider();
+        let is_needed = self.acl.is_some();
         match role {
             Role::Broker => is_requested || (is_needed && self.custom_acl_provider().is_none()),
             Role::Proxy => self.proxies.is_some() && (is_requested || is_needed),

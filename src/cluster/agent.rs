@@ -29,7 +29,7 @@ impl Cluster {
     /// Returns true if a stopping master forwards client requests to its successor.
     pub(crate) fn forwards(&self) -> bool {
         let is_possible = self.has_agent() && *self.mode == Mode::Controller;
-        is_possible && self.brokers.forward.is_some() && self.version.is_tested_with_forwarding()
+        is_possible && self.brokers.forward.is_some() && self.version.supports_forwarding()
     }
 
     /// Returns true if the manifests include the ConfigMaps of the agent and the ACL provider.

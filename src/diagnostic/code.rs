@@ -91,9 +91,11 @@ codes! {
     IGNORED_KEY = 17 "ignored-key";
     /// The RocketMQ version is malformed or is not supported by this `rmq` release.
     /// Fix: set `version` to one that `rmq version` lists, or upgrade `rmq`.
+    /// To try a later minor version, repeat it in `acceptUntestedVersion`.
     /// If your image tag has a suffix, set the tag in `image.tag`.
     UNKNOWN_VERSION = 18 "unknown-version";
     /// `rmq` has no config key list for this RocketMQ version, so it checks keys against another version.
+    /// A newer release keeps the agent and the ACL provider. Servers with the agent check their fit at startup.
     /// Fix: check your config keys against the RocketMQ release notes, or use a version that `rmq version` lists.
     VERSION_BETWEEN_TABLES = 19 "version-between-tables";
     /// `render --only` matches no rendered object, or `client --file` matches no generated file.

@@ -90,7 +90,7 @@ impl Inventory {
     }
 
     /// Returns the RocketMQ version in the workload's version label; `None` unless `rmq` rendered the workload.
-    pub(super) fn rendered_version(&self, workload: &Workload) -> Option<Version> {
+    pub(crate) fn rendered_version(&self, workload: &Workload) -> Option<Version> {
         self.workload_facts.get(&workload.place)?.rendered_version
     }
 

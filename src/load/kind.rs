@@ -130,7 +130,7 @@ pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
     let has_any_key = |keys: &[&str]| keys.iter().any(|key| fields.get(key).is_some());
     let has_uncommon_key = fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()));
     mode.is_some_and(|mode| mode != values::Mode::Standalone)
-        || has_any_key(&["acceptKnownDataLoss", "inheritGlobal", "protectClaims", "topicsJob"])
+        || has_any_key(&["acceptKnownDataLoss", "acceptUntestedVersion", "inheritGlobal", "protectClaims", "topicsJob"])
         || (has_only_values_keys(fields) && has_any_key(&["broker", "namesrv"]) && has_uncommon_key)
 }
 

@@ -46,6 +46,8 @@ pub(crate) use input_kind::lint_layers;
 pub(crate) use live::{no_single_cluster_error, select_live_release};
 pub use plan::assess;
 pub use status::status;
+#[cfg(feature = "cli")]
+pub(crate) use status::status_with_pods;
 pub use survey::{Survey, survey};
 #[cfg(feature = "cli")]
 pub(crate) use survival::default_assessments;

@@ -3,6 +3,7 @@
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Code, Report};
 use crate::status::{self, Status};
+use crate::sys::failed_start::FailedStart;
 
 /// Assesses a snapshot that the script of `rmq status --collector` printed. The `ignored` checks do not affect the
 /// verdict.
@@ -25,6 +26,16 @@ use crate::status::{self, Status};
 /// assert!(status.findings.iter().any(|finding| finding.code.name == "no-master"));
 /// ```
 pub fn status(sources: &Sources, snapshot: SourceId, ignored: &[Code]) -> Report<Status> {
+    status_with_pods(sources, snapshot, Vec::new(), ignored)
+}
+
+/// Like [`status()`], and also reports the Pods whose servers exit at startup, which no snapshot shows.
+pub(crate) fn status_with_pods(
+    sources: &Sources,
+    snapshot: SourceId,
+    failed_starts: Vec<FailedStart>,
+    ignored: &[Code],
+) -> Report<Status> {
     let name = sources.get(snapshot).map_or("", |source| &source.name);
-    status::assess(name, sources.text(snapshot), ignored).into()
+    status::assess(name, sources.text(snapshot), failed_starts, ignored).into()
 }

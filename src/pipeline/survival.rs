@@ -104,9 +104,13 @@ impl Question<'_> {
 enum ClusterRank {
     InvalidValues,
     Fails,
+    /// The cluster's RocketMQ version is untested, so it may fail.
+    Untested,
     Survives,
     /// The cluster has none of the named nodes or Pods, and fails if they are assumed to be its nodes.
     UnrelatedAndFails,
+    /// The cluster has none of the named nodes or Pods, and its RocketMQ version is untested.
+    UnrelatedAndUntested,
     /// The cluster has none of the named nodes or Pods, and survives.
     UnrelatedAndSurvives,
     CannotBeAssessed,
@@ -149,9 +153,12 @@ fn rank_cluster(setup: &Setup, question: Question<'_>) -> ClusterRank {
         Question::Default { .. } if question.is_about_zone(setup) => &Failure::AnyZone,
         Question::Default { .. } => &Failure::OneNode,
     };
+    let is_unrelated = matches!(failure, Failure::Named(names) if !names.iter().any(|name| setup.is_known_name(name)));
+    if setup.untested_version.is_some() {
+        return if is_unrelated { ClusterRank::UnrelatedAndUntested } else { ClusterRank::Untested };
+    }
     let Ok(assessment) = assess(setup, failure) else { return ClusterRank::CannotBeAssessed };
     let survives = assessment.is_survived();
-    let is_unrelated = matches!(failure, Failure::Named(names) if !names.iter().any(|name| setup.is_known_name(name)));
     if is_unrelated {
         return if survives { ClusterRank::UnrelatedAndSurvives } else { ClusterRank::UnrelatedAndFails };
     }
@@ -196,7 +203,7 @@ fn assess(setup: &Setup, failure: &Failure) -> Result<Assessment, Diagnostics> {
 }
 
 fn unknown_outcome_error(reason: Message) -> Diagnostics {
-    let message = "cannot determine the effect of the failure from these manifests";
+    let message = "cannot determine the effect of the failure";
     Diagnostic::error(code::OUTCOME_UNKNOWN, message).note(reason).into()
 }
 

@@ -12,6 +12,7 @@ use crate::connectivity::{self, BlockedConnection};
 use crate::diagnostic::source::Sources;
 use crate::discovery::{Inventory, Workload};
 use crate::lint;
+use crate::rocketmq::Version;
 use crate::survival::{self, Failure, Outcome};
 use crate::values::Mode;
 use crate::yaml::Node;
@@ -22,6 +23,8 @@ pub(super) struct Analysis {
     pub(super) findings: Vec<Finding>,
     /// The outcome if any single node fails; `None` if it cannot be determined from the manifests.
     pub(super) node_failure: Option<Outcome>,
+    /// The brokers' RocketMQ version, if it is a later minor version than `rmq` knows.
+    pub(super) untested_version: Option<Version>,
     /// Whether clients can connect from each network position, such as another namespace or outside Kubernetes.
     pub(super) access: Vec<ClientReachability>,
     /// The connections between components that NetworkPolicies deny.
@@ -121,6 +124,7 @@ impl Analysis {
         lint::check_model(&model).iter().for_each(|finding| findings.add(finding));
         analysis.findings = findings.finish(&object_offsets);
         analysis.node_failure = survival::outcome_from(&model, &status, &Failure::OneNode).ok();
+        analysis.untested_version = survival::find_untested_version(inventory);
         let components = &inventory.parts;
         let mut brokers = components
             .iter()

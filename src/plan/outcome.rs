@@ -18,6 +18,10 @@ use crate::survival::{CutOff, Messages, Sending};
 
 /// Reports regressions in connectivity, lint findings and fault tolerance.
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
+    if let Some(version) = comparison.new.analysis.untested_version {
+        let reason = msg!("`rmq` is not tested with RocketMQ {}, so this change may have other effects", version);
+        collector.record("", String::new(), unknown(reason));
+    }
     report_blocked_connections(comparison, collector);
     // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
     if ["ConfigMap", "Service"]

@@ -61,18 +61,14 @@ impl Version {
         self >= Self::new(5, 4, 0)
     }
 
-    /// Returns false for a version newer than those in `cargo xtask e2e acl-versions`. The ACL provider uses RocketMQ's
-    /// internal classes, so it could stop such a version from serving clients.
-    pub(crate) fn is_tested_with_acl_provider(self) -> bool {
-        self <= Self::new(5, 5, 1)
-    }
-
-    /// Returns true if an e2e scenario runs `broker.rollout.forward` on this version.
-    pub(crate) fn is_tested_with_forwarding(self) -> bool {
-        (Self::new(5, 5, 0)..=Self::new(5, 5, 1)).contains(&self)
+    /// Returns true if the agent's `broker.rollout.forward` is written for this version. Brokers check its fit at startup.
+    pub(crate) fn supports_forwarding(self) -> bool {
+        self >= Self::new(5, 5, 0)
     }
 
     /// Returns true for the versions on which the end-to-end tests run `broker.rebuild`.
+    ///
+    /// Later patch releases do not count: a rebuild rewrites undocumented files, and no startup check covers their format.
     pub(crate) fn is_tested_with_rebuild(self) -> bool {
         (Self::new(5, 5, 0)..=Self::new(5, 5, 1)).contains(&self)
     }
@@ -146,8 +142,8 @@ facts! {
 
     /// Returns true if a replica deletes and re-adds all topics and consumer groups whenever it syncs them.
     ///
-    /// apache/rocketmq#9984: affects 5.3.2, 5.3.3 and 5.4.0, and so presumably 5.3.4. Fixed in 5.5.0.
-    replicas_lose_topics: (5, 3, 2)..=(5, 4, 0);
+    /// apache/rocketmq#9984: affects 5.3.2, 5.3.3 and 5.4.0, and so presumably 5.3.4 and all of 5.4. Fixed in 5.5.0.
+    replicas_lose_topics: (5, 3, 2)..(5, 5, 0);
 
     /// Returns true if consumer offsets are not replicated, so consumers start over after a failover.
     ///

@@ -30,11 +30,14 @@ use serde::Serialize;
 
 use crate::diagnostic::{Code, Diagnostics, Message};
 use crate::macros::string_enum;
+use crate::sys::failed_start::FailedStart;
 pub use questions::Answers;
 #[cfg(feature = "cli")]
 pub(crate) use read::MAX_SNAPSHOT_BYTES;
 pub(crate) use read::{is_collector_script, is_snapshot};
 pub use rules::CODES;
+#[cfg(feature = "cli")]
+pub(crate) use rules::guard_missing::describe_failed_start;
 use topology::Topology;
 
 string_enum! {
@@ -171,8 +174,13 @@ pub(crate) struct FailedRequests {
 }
 
 /// Reads the snapshot in `text`, and runs all checks except the `ignored` ones. `name` identifies the input in errors.
-pub(crate) fn assess(name: &str, text: &str, ignored: &[Code]) -> Result<Status, Diagnostics> {
-    let snapshot = read::read(name, text)?;
+pub(crate) fn assess(
+    name: &str,
+    text: &str,
+    failed_starts: Vec<FailedStart>,
+    ignored: &[Code],
+) -> Result<Status, Diagnostics> {
+    let snapshot = snapshot::Snapshot { failed_starts, ..read::read(name, text)? };
     let topology = Topology::new(&snapshot);
     let outcomes = rules::run(&topology);
     let checks: Vec<Check> = outcomes.iter().map(|outcome| outcome.to_check(ignored)).collect();

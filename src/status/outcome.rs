@@ -23,6 +23,8 @@ pub(super) struct Outcome {
     pub(super) headline: Option<Message>,
     /// True if some sends may fail, although no broker group is known to be blocked.
     pub(super) may_affect_producers: bool,
+    /// True if the disk usage makes a broker delete unread messages, now or soon.
+    pub(super) may_delete_unread: bool,
     /// True if the check needs a fact that the snapshot's collector could not read yet.
     pub(super) needs_newer_snapshot: bool,
     /// The consumer groups that have a problem.
@@ -40,6 +42,7 @@ impl Outcome {
             blocked_groups: BTreeSet::new(),
             headline: None,
             may_affect_producers: false,
+            may_delete_unread: false,
             needs_newer_snapshot: false,
             consumer_groups: BTreeSet::new(),
         }

@@ -20,6 +20,9 @@ const PRODUCTION: &[u16] = &[801, 807];
 /// The check whose findings about consumer groups also mean that consumers do not keep up.
 const HOLDS: u16 = 819;
 
+/// The check that also reports full disks from which nothing is deleted. Those findings do not concern retention.
+const DISK: u16 = 806;
+
 /// The check whose findings cast doubt on all the others.
 const CONSISTENCY: u16 = 816;
 
@@ -116,7 +119,11 @@ fn combine(numbers: &[u16], outcomes: &[Outcome], checks: &[Check]) -> CheckStat
     let mut states = Vec::new();
     for (outcome, check) in outcomes.iter().zip(checks) {
         if numbers.contains(&check.code.number) {
-            states.push(check.state);
+            if check.code.number == DISK && check.state == CheckState::Failed && !outcome.may_delete_unread {
+                states.extend(outcome.lacks_facts().then_some(CheckState::Unknown));
+            } else {
+                states.push(check.state);
+            }
             states.extend(outcome.needs_newer_snapshot.then_some(CheckState::Unknown));
         } else if check.code.number == CONSISTENCY && check.state == CheckState::Failed {
             states.push(CheckState::Unknown);

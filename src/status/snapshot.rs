@@ -6,6 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
+use crate::sys::failed_start::FailedStart;
+
 /// The newest format version that this module describes.
 pub(super) const VERSION: u64 = 1;
 
@@ -39,6 +41,9 @@ pub(super) struct Snapshot {
     pub(super) consumer_groups: Option<Vec<ConsumerGroup>>,
     #[serde(default)]
     pub(super) failures: Vec<Failure>,
+    /// The collector cannot read these: `--live` takes them from the status of the Pods.
+    #[serde(skip)]
+    pub(super) failed_starts: Vec<FailedStart>,
 }
 
 #[derive(Debug, Deserialize)]

@@ -11,6 +11,7 @@ use crate::discovery::live::{self, LivePod};
 use crate::discovery::model::cluster_models;
 use crate::discovery::zones::ZoneRuleResolver;
 use crate::discovery::{Inventory, Workload};
+use crate::rocketmq::Version;
 use crate::values::ServiceType;
 
 impl Setup {
@@ -55,6 +56,7 @@ impl Setup {
             setup.clusters.push((cluster_name.unwrap_or_default(), model));
         }
         setup.status = reader.status;
+        setup.untested_version = find_untested_version(inventory);
         setup.has_slow_timers =
             inventory.parts.iter().any(|component| has_slow_timers(|key| inventory.pod_setting(component, 0, key)));
         let unknown = inventory
@@ -71,6 +73,19 @@ impl Setup {
         setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::PeersReachable, uncertain));
         setup
     }
+}
+
+/// Returns a later minor version of RocketMQ than `rmq` knows, if a broker's image or version label names one.
+pub(crate) fn find_untested_version(inventory: &Inventory) -> Option<Version> {
+    let brokers = inventory.parts.iter().filter(|component| component.role == Role::Broker);
+    let versions = brokers.flat_map(|broker| {
+        let image = broker.image();
+        [
+            image.and_then(|image| if image.is_official() { image.version() } else { image.likely_version() }),
+            inventory.workload(broker).and_then(|workload| inventory.rendered_version(workload)),
+        ]
+    });
+    versions.flatten().find(|version| version.is_untested_minor())
 }
 
 /// The namespace, kind and name of a Pod or of its owner.

@@ -22,6 +22,7 @@ pub use assessment::Assessment;
 pub(crate) use assessment::{AnyZone, Assumption, AssumptionKind, PauseBasis};
 pub(crate) use availability::Availability;
 pub(crate) use durability::LossCause;
+pub(crate) use manifests::find_untested_version;
 pub(crate) use pause::{has_slow_timers, is_measured};
 pub(crate) use scenario::Impact;
 pub use setup::Setup;

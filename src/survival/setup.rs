@@ -11,8 +11,9 @@ use super::{
 use crate::cluster::agent::GUARD_MARKER;
 use crate::cluster::model::{Brokers, Known, Model, ModelSource, PodGroup};
 use crate::cluster::{Cluster, ConfigEntry, ExternalAddress, Role, naming};
-use crate::diagnostic::{Code, Diagnostics, Severity};
+use crate::diagnostic::{Code, Diagnostics, Severity, msg};
 use crate::lint::rules;
+use crate::rocketmq::Version;
 use crate::values::{MessageType, Mode, ServiceType};
 
 /// The input of a failure simulation: a cluster's [`Model`], its live status, and its lint findings.
@@ -27,6 +28,8 @@ pub struct Setup {
     pub(crate) has_coordinator: bool,
     /// True if a server has a failover timeout above the default.
     pub(crate) has_slow_timers: bool,
+    /// The brokers' RocketMQ version, if it is a later minor version than `rmq` knows. No outcome is known then.
+    pub(crate) untested_version: Option<Version>,
     /// True if the values set `zones`, which states that the cluster should survive a zone outage.
     pub(crate) declares_zones: bool,
     /// The codes of the lint findings that report message loss.
@@ -47,6 +50,7 @@ impl From<Model> for Setup {
             status: Status::default(),
             has_coordinator: false,
             has_slow_timers: false,
+            untested_version: None,
             declares_zones: false,
             risks,
             assumptions: Vec::new(),
@@ -146,6 +150,8 @@ impl Setup {
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
             .for_each(|pod_group| pod_group.restrict_to_nodes(&nodes));
         self.model.nodes = nodes;
+        self.untested_version =
+            self.untested_version.or(Some(*cluster.version).filter(|version| version.is_untested_minor()));
         self.declares_zones = cluster.zones().is_some();
         self
     }
@@ -205,7 +211,7 @@ impl Setup {
     ///
     /// # Errors
     ///
-    /// Returns the reason if the input does not contain enough information to determine the outcome.
+    /// Returns the reason if the input lacks information that determines the outcome, or if its version is untested.
     pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
         if *failure == Failure::AnyZone {
             return self.assess_any_zone();
@@ -257,6 +263,9 @@ impl Setup {
         failure: &Failure,
         mut assumptions: Vec<Assumption>,
     ) -> Known<Assessment> {
+        if let Some(version) = self.untested_version {
+            return Err(msg!("`rmq` is not tested with RocketMQ {}", version));
+        }
         let evaluation = evaluate_worst_case(&self.model, status, failure, None)?;
         let outcome = evaluation.outcome;
         let fails_only_pods =

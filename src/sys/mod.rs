@@ -2,5 +2,6 @@
 
 pub mod atomic_write;
 pub mod closed;
+pub mod failed_start;
 #[cfg(feature = "cli")]
 pub mod live;

@@ -44,15 +44,15 @@
     summaryZh: Broker 组 ${group} 的 ${allReplicas} 个副本中只有 {{ $value }} 个处于同步状态。
     command: ${diagnosisCommand}
 
-# The gauge is absent if the guard was never loaded. The ten minutes let a rollout replace brokers that lack the gauge.
+# The gauge is absent if the agent was never loaded. The ten minutes let a rollout replace brokers that lack the gauge.
 - name: RocketMQGuardMissing
   severity: warning
   for: 10m
   query: |-
     max by (pod) (up{${job}, container="broker"} == 1)
-    unless on (pod) ${guardGauge}{${job}} == 1
-  summary: "Broker {{ $labels.pod }} does not report a complete replication guard: a failover can lose acknowledged messages."
-  summaryZh: Broker {{ $labels.pod }} 未报告完整的复制保护：故障切换可能丢失已确认的消息。
+    unless on (pod) ${repairsGauge}{${job}} == 0
+  summary: "Broker {{ $labels.pod }} does not report all repairs of the agent: one is missing, or the agent did not load."
+  summaryZh: Broker {{ $labels.pod }} 未报告 agent 的全部修复项：有修复项缺失，或 agent 没有加载。
   command: ${diagnosisCommand}
 
 # Client errors do not count. `flush_…` and `slave_…` mean that a message was stored, but not as durably as configured.

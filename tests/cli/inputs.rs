@@ -117,9 +117,9 @@ fn values_for_another_chart_get_a_single_error() {
 }
 
 #[test]
-fn a_newer_version_is_rendered_with_a_warning() {
+fn a_newer_patch_release_is_rendered_with_a_warning() {
     let output =
-        rmq(["render", "-f", "-", "--message-format", "concise"]).stdin("mode: standalone\nversion: 5.999.0\n").run();
-    assert!(output.code == 0 && output.stdout.contains("image: apache/rocketmq:5.999.0\n"), "{}", output.stderr);
+        rmq(["render", "-f", "-", "--message-format", "concise"]).stdin("mode: standalone\nversion: 5.5.999\n").run();
+    assert!(output.code == 0 && output.stdout.contains("image: apache/rocketmq:5.5.999\n"), "{}", output.stderr);
     assert!(output.stderr.contains("warning[RMQ019]"), "{}", output.stderr);
 }

@@ -254,3 +254,33 @@ fn status_names_the_secret_for_which_pods_wait() {
         assert!(stderr.starts_with(start) && stderr.contains("that does not exist: a-admin\n"), "{stderr}");
     }
 }
+
+#[test]
+fn status_names_the_repair_without_which_a_pod_cannot_start() {
+    let message = "rmq-agent: cannot start without the repair ClientWrites, which makes sends wait for replication: \
+                   java.lang.NoSuchMethodError: isWaitStoreMsgOK. Use another image.\n";
+    let exit = json!({"terminated": {"exitCode": 1, "message": message}});
+    let run = |container: &Value, toolbox: &str, command_line: &str| {
+        let dir = cluster(&[("a", "proxy", "Running"), ("a", "toolbox", toolbox)]);
+        let mut pods: Value = serde_json::from_str(&dir.read("pods.json")).unwrap();
+        pods["items"][0]["status"]["containerStatuses"] = json!([{"ready": false, "state": {}}, container]);
+        let healthy = std::fs::read("tests/data/status/healthy-controller-5.5.0.json").unwrap();
+        run_in(&dir.with_file("pods.json", pods.to_string()).with_file("snapshot.json", healthy), command_line).run()
+    };
+    let expected = "Pod `a-proxy-0` cannot start without the repair `ClientWrites`";
+    let waiting = json!({"ready": false, "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": exit});
+    for container in [&waiting, &json!({"ready": false, "state": exit})] {
+        let output = run(container, "Running", "status --live");
+        let cause = "`java.lang.NoSuchMethodError: isWaitStoreMsgOK. Use another image.`";
+        let has_all = [expected, cause, "delete the Pod"].iter().all(|text| output.stdout.contains(text));
+        assert!(output.code == 1 && has_all, "{}", output.transcript());
+    }
+    assert!(run(&waiting, "Running", "status --live -o json").stdout.contains(expected));
+    assert!(run(&waiting, "Pending", "status --live").failure().contains(expected));
+
+    let recovered = json!({"ready": true, "state": {"running": {}}, "lastState": exit});
+    let killed_later = json!({"ready": false, "state": {"terminated": {"exitCode": 137}}, "lastState": exit});
+    for container in [recovered, killed_later] {
+        assert!(!run(&container, "Running", "status --live").success().contains(expected));
+    }
+}

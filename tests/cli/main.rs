@@ -38,6 +38,7 @@ mod lint_scripts;
 mod live;
 mod markers;
 mod mirror;
+mod newer_version;
 mod no_object;
 mod output_dir;
 mod pasted;

@@ -14,7 +14,8 @@ const ASSESSED: &str = "\
     minInSyncReplicas name nameServers namesrvAddr newestDeadLetter oldestUnconsumed osPageCacheBusyTimeOutMills \
     compared diverged nextOffsets outOfSync overdue queueComparison \
     pageCacheLockTimeMills peers produced proxies putMessageFailedTimes queue queues replicas request responded \
-    retried revision rmqReplicationGuard rmqReplicationGuardComplete rmqReservedHours rmqRetention rmqSnapshot sendThreadPoolQueueCapacity \
+    retried revision rmqMissingRepairs rmqReplicationGuard rmqReplicationGuardComplete rmqReservedHours rmqRetention \
+    rmqSnapshot sendThreadPoolQueueCapacity \
     sendThreadPoolQueueHeadWaitTimeMills sendThreadPoolQueueSize stats subscriptions syncStates time timerCongestNum \
     timerReadBehind topic totalReplicas waitTimeMillsInSendQueue";
 

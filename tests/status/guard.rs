@@ -1,4 +1,4 @@
-//! The check of the replication guard.
+//! The check of the replication guard and of the agent's other repairs.
 
 use rmq::CheckState::{Failed, NotApplicable, Passed, Unknown};
 use rmq::Health;
@@ -47,4 +47,44 @@ fn an_uncollected_guard_is_neither_present_nor_missing() {
     assert_eq!(assess(&older).health, Health::Healthy);
     let denied = mutated(&with_guard(&["true", "true"]), |snapshot| fail_broker(snapshot, REPLICA, "denied"));
     assert_check(&denied, 817, Unknown, "RMQ817: these brokers did not report their config");
+}
+
+/// Returns a snapshot in which every broker has these config keys.
+fn with_keys(recording: &str, keys: &[(&str, &str)]) -> Value {
+    mutated(&with_equal_queues(&recorded(recording)), |snapshot| {
+        for broker in snapshot["brokers"].as_array_mut().unwrap() {
+            for (key, value) in keys {
+                broker["config"][key] = (*value).into();
+            }
+        }
+    })
+}
+
+#[test]
+fn missing_repairs_are_reported_in_every_mode() {
+    for recording in ["healthy-controller-5.5.0", "healthy-4.9.7", "healthy-every-consumer"] {
+        let with_missing = |repairs| with_keys(recording, &[("rmqMissingRepairs", repairs)]);
+        assert_check(&with_missing("none"), 817, Passed, "Can producers send?");
+        assert_check(&with_missing("EarlyPulls,B"), 817, Failed, "runs without these repairs: `EarlyPulls,B`");
+        assert_check(&with_missing(""), 817, Unknown, "an empty list of missing repairs");
+    }
+    let half_upgraded = mutated(&with_keys("healthy-every-consumer", &[]), |snapshot| {
+        snapshot["brokers"][0]["config"]["rmqMissingRepairs"] = "none".into();
+    });
+    assert_check(&half_upgraded, 817, Passed, "no agent, or one that lists no repairs");
+}
+
+#[test]
+fn a_complete_list_of_repairs_does_not_hide_a_guard_that_is_switched_off() {
+    let with_state =
+        |state| with_keys("healthy-controller-5.5.0", &[("rmqMissingRepairs", "none"), ("rmqReplicationGuard", state)]);
+    assert_check(&with_state("false"), 817, Failed, "remove `rmqReplicationGuard=false`");
+    assert_check(&with_state("true"), 817, Passed, "Healthy: all applicable checks passed.\n");
+    assert!(!crate::report(&with_state("true")).contains("RMQ817"));
+}
+
+#[test]
+fn the_current_collector_still_shows_the_failure_of_an_older_agent() {
+    let keys = [("rmqReplicationGuard", "true"), ("rmqReplicationGuardComplete", "false")];
+    assert_check(&with_keys("healthy-controller-5.5.0", &keys), 817, Failed, "an incomplete replication guard");
 }

@@ -285,3 +285,27 @@ fn a_group_that_holds_nothing_is_no_problem() {
         assert_check(&with_stopped_group(snapshot, name, &json!({"hasExpired": true})), 813, state, "");
     }
 }
+
+#[test]
+fn a_full_disk_endangers_unread_messages_only_if_the_broker_deletes_them() {
+    let answer = |snapshot: &Value| {
+        let report = report(snapshot);
+        assert!(report.contains("[RMQ806]"), "{report}");
+        let line = report.lines().find_map(|line| line.strip_prefix("Are unread messages safe from deletion?"));
+        line.unwrap().trim().to_owned()
+    };
+    let rejecting = with_disk(&with_report(|_| json!({"rejection": "the disk is full"})), "0.86");
+    assert_check(&rejecting, 806, Failed, "Unavailable: producers cannot send.");
+    assert_eq!(answer(&rejecting), "yes");
+    assert_eq!(answer(&with_disk(&with_report(|_| json!({})), "0.82")), "yes");
+    let unread = mutated(&rejecting, |snapshot| crate::fail_broker(snapshot, REPLICA, "denied"));
+    assert_eq!(answer(&unread), "unknown");
+
+    for ratio in ["0.82", "0.92"] {
+        assert_eq!(answer(&with_disk(&with_equal_queues(&healthy()), ratio)), "no");
+    }
+    let never_deleting = mutated(&with_disk(&with_equal_queues(&healthy()), "0.92"), |snapshot| {
+        snapshot["brokers"][MASTER]["config"]["cleanFileForciblyEnable"] = "false".into();
+    });
+    assert_eq!(answer(&never_deleting), "yes");
+}

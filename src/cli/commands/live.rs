@@ -12,6 +12,8 @@ use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Severity, code, msg};
 use crate::pipeline;
 use crate::plan::check_label_tracking;
+use crate::status::describe_failed_start;
+use crate::sys::failed_start::FailedStart;
 use crate::sys::live::{Failure, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request};
 
 /// An error quotes the end of kubectl's stderr, because retries repeat their message before it.
@@ -45,12 +47,17 @@ pub(super) fn validate(matches: &ArgMatches, own_flags: &[&str]) -> Option<Messa
     (!is_valid_timeout).then(|| msg!("`--timeout` must be a number of seconds from 1 to 86400, such as `300`"))
 }
 
-/// Reads the running cluster into the session. Also returns the kinds that the user may not list.
-pub(super) fn read(
-    matches: &ArgMatches,
-    session: &mut Session,
-    query: Query,
-) -> Result<(SourceId, Vec<String>), Diagnostics> {
+/// What kubectl read from a running cluster.
+pub(super) struct LiveInput {
+    /// The snapshot or the objects.
+    pub(super) source: SourceId,
+    /// The kinds that the user may not list.
+    pub(super) denied_kinds: Vec<String>,
+    pub(super) failed_starts: Vec<FailedStart>,
+}
+
+/// Reads the running cluster into the session.
+pub(super) fn read(matches: &ArgMatches, session: &mut Session, query: Query) -> Result<LiveInput, Diagnostics> {
     let request = Request::new(query, |flag| string_arg(matches, flag).map(str::to_owned));
     let (response, claims) = io::fetch_live(&request);
     let fetched = response.map_err(|failure| describe(&failure, &request, session))?;
@@ -70,7 +77,7 @@ pub(super) fn read(
         _ => (query == Query::Objects && lists_claims).then_some(source),
     };
     report_label_tracking(session, objects, request.name.as_deref());
-    Ok((source, fetched.denied_kinds))
+    Ok(LiveInput { source, denied_kinds: fetched.denied_kinds, failed_starts: fetched.failed_starts })
 }
 
 fn report_label_tracking(session: &Session, objects: Option<SourceId>, name: Option<&str>) {
@@ -91,9 +98,10 @@ fn waiting_pods(severity: Severity, secrets: &[String]) -> Diagnostic {
     Diagnostic::new(severity, code::CLUSTER_NOT_READ, message).help(help)
 }
 
-fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostic {
+fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnostics {
     let error = |message: Message| Diagnostic::error(code::CLUSTER_NOT_READ, message);
-    match failure {
+    let diagnostic = match failure {
+        Failure::FailedStarts(starts) => return starts.iter().map(describe_failed_start).collect(),
         Failure::NoProcesses => error(msg!("`--live` runs kubectl, but this WebAssembly host cannot start processes"))
             .help(msg!("run this pipeline instead: {}", equivalent_pipeline(request, session))),
         Failure::HelmApiServer => error(msg!("`--live` cannot pass Helm's `--kube-apiserver` to kubectl"))
@@ -123,7 +131,8 @@ fn describe(failure: &Failure, request: &Request, session: &Session) -> Diagnost
             kubectl_command(request, session),
             shell_quote(pod)
         )),
-    }
+    };
+    diagnostic.into()
 }
 
 fn access_help(query: Query) -> Message {

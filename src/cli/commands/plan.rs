@@ -142,7 +142,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (old, denied_kinds) = if let Some(old) = old {
         (old, Vec::new())
     } else {
-        let (objects, denied_kinds) = live::read(matches, session, Query::Objects)?;
+        let live::LiveInput { source: objects, denied_kinds, .. } = live::read(matches, session, Query::Objects)?;
         release = pipeline::select_live_release(&session.sources, objects, &new, release)?;
         (vec![Input::File(objects)], denied_kinds)
     };

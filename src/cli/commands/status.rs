@@ -112,16 +112,18 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         return io::write_stdout(&collector::script(addresses.as_deref(), matches.get_flag("tls")));
     }
     let ignored = ignored_checks(matches)?;
-    let snapshot = if let Some(path) = matches.get_one::<PathBuf>("file") {
+    let (snapshot, failed_starts) = if let Some(path) = matches.get_one::<PathBuf>("file") {
         let (name, bytes) = io::read(path, &io::SNAPSHOT_LIMITS)?;
         let text = io::text::decode(&name, bytes, |_| true)?;
         let file = session.sources.add(name, text);
         session.expect(file, &[InputKind::Snapshot, InputKind::CollectorScript, InputKind::ToolError]);
-        file
+        (file, Vec::new())
     } else {
-        live::read(matches, session, Query::Snapshot)?.0
+        let input = live::read(matches, session, Query::Snapshot)?;
+        (input.source, input.failed_starts)
     };
-    let status = session.report_to_result(pipeline::status(&session.sources, snapshot, &ignored))?;
+    let status =
+        session.report_to_result(pipeline::status_with_pods(&session.sources, snapshot, failed_starts, &ignored))?;
     session.has_failing_findings = status.health == Health::Problem;
     session.is_inconclusive = status.health == Health::Unknown;
     if !session.prints_text() && string_arg(matches, "output") != Some("json") {

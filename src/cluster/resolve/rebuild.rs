@@ -6,6 +6,7 @@ use super::ResolveInput;
 use super::conflicts::conflict;
 use crate::cluster::{BrokerGroup, Cluster};
 use crate::diagnostic::{Diagnostic, Diagnostics, Edit, msg};
+use crate::rocketmq::Version;
 use crate::values::{Mode, PersistenceType, Rebuild};
 
 const FIELD: &str = "broker.rebuild";
@@ -62,9 +63,14 @@ fn find_obstacle(input: &ResolveInput<'_>, cluster: &Cluster) -> Option<Diagnost
             .help(msg!("set `{}`", Edit::set("agent.enabled", true)))
     } else if !cluster.version.is_tested_with_rebuild() {
         let reason = msg!("a rebuild is tested only with RocketMQ 5.5.0 and 5.5.1");
+        let help = if *cluster.version > Version::new(5, 5, 1) {
+            msg!("remove a finished rebuild; otherwise upgrade `rmq`, or copy the stores and then set `version: 5.5.1`")
+        } else {
+            msg!("copy the stores first, and then set `version: 5.5.0`")
+        };
         conflict(&rebuild, "version", reason)
             .note("a rebuild changes files whose format RocketMQ does not document")
-            .help("copy the stores first, and then set `version: 5.5.0`")
+            .help(help)
     } else if cluster.brokers.persistence.r#type == PersistenceType::EmptyDir {
         let reason = msg!("a rebuild restarts the Pods, which deletes an `emptyDir` store");
         conflict(&rebuild, "broker.persistence.type", reason)

@@ -1,6 +1,7 @@
 //! Reports keys that are set but have no effect because of other values.
 
 use super::ResolveInput;
+use super::version::ACCEPT_FIELD;
 use crate::cluster::{Advertised, Cluster, Console, Login, Metrics, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Autoscaling, Exposure, Gateway, Mode, PersistenceType, ServiceType, Values};
@@ -8,6 +9,9 @@ use crate::values::{AntiAffinity, Autoscaling, Exposure, Gateway, Mode, Persiste
 /// Reports each key that has no effect, and names the setting that makes it ineffective.
 pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut unused = UnusedKeyChecker { input, values: input.values, cluster, diagnostics };
+    if !cluster.version.is_untested_minor() {
+        unused.report(&[ACCEPT_FIELD], "`version` needs no acceptance: `rmq` knows its minor version");
+    }
     unused.check_external();
     unused.check_components();
     unused.check_console();

@@ -73,6 +73,11 @@ fn assess_version_change(container: &Container<'_>, is_broker: bool, old: Versio
     if is_broker && new.major > old.major {
         return unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"));
     }
+    if new.newer_than_known().is_some() {
+        return Verdict::Harmless(
+            "the patch release is assumed to be compatible, provided that the image can be pulled",
+        );
+    }
     Verdict::Harmless("the versions are compatible, provided that the image can be pulled")
 }
 

@@ -14,8 +14,8 @@ use crate::values::PersistenceType;
 use crate::values::schema::format;
 
 const MASTER_COUNTER: &str = "rocketmq_pop_buffer_scan_time_consume_milliseconds_count";
-/// The gauge that the agent's `GuardStatus` adds to a broker's metrics.
-const GUARD_GAUGE: &str = "rmq_replication_guard_complete";
+/// The gauge in which a broker's agent counts the repairs that it could not install.
+const REPAIRS_GAUGE: &str = "rmq_missing_repairs";
 /// The gauges that the agent's cleaner adds, in `Gauges`.
 const CLEANER_GAUGE: &str = "rmq_cleaner_idle_seconds";
 const HELD_GAUGE: &str = "rmq_log_held_percent";
@@ -106,8 +106,8 @@ impl Variables {
         if replicas > 2 {
             self.set("allReplicas", &replicas);
         }
-        if cluster.expects_replication_guard() {
-            self.set("guardGauge", &GUARD_GAUGE);
+        if cluster.has_agent() {
+            self.set("repairsGauge", &REPAIRS_GAUGE);
         }
         if let Some(proxies) = &cluster.proxies {
             self.set("proxies", &*proxies.replicas);

@@ -35,7 +35,7 @@ pub use entry::Key;
 pub(crate) use entry::{ConfigClass, DefaultValue, KeyType, VersionRange};
 pub(crate) use needs::{NEEDS, Need, Setting};
 pub(crate) use renames::find_rename;
-pub(crate) use table::{Absence, versions_with};
+pub(crate) use table::{Absence, Newer, versions_with};
 pub use table::{ConfigFile, Table, TableMatch, for_version};
 pub(crate) use value::{ValueProblem, check_value};
 

@@ -191,6 +191,32 @@ pub fn for_version(version: Version) -> TableMatch {
     }
 }
 
+/// How a version is newer than the releases that `rmq` knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Newer {
+    /// A later patch release of a known minor version.
+    Patch,
+    /// A later minor or major version.
+    Minor,
+}
+
+impl Version {
+    /// Returns `None` for a version that is not newer than the last known release of its minor version.
+    pub(crate) fn newer_than_known(self) -> Option<Newer> {
+        let known = table_versions().rfind(|known| (known.major, known.minor) <= (self.major, self.minor))?;
+        if (known.major, known.minor) == (self.major, self.minor) {
+            (self > known).then_some(Newer::Patch)
+        } else {
+            Some(Newer::Minor)
+        }
+    }
+
+    /// Returns true for a later minor version than `rmq` knows. Nothing that `rmq` measured or tested applies to it.
+    pub(crate) fn is_untested_minor(self) -> bool {
+        self.newer_than_known() == Some(Newer::Minor)
+    }
+}
+
 /// Returns the version ranges in which the file has this key, oldest first. The list is empty for an unknown key.
 pub(crate) fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = table_versions().collect();
@@ -232,6 +258,19 @@ mod tests {
             ("6.0.0", TableMatch::TooNew { nearest: newest.version }),
         ] {
             assert_eq!(for_version(v(version)), want, "{version}");
+        }
+    }
+
+    #[test]
+    fn a_newer_version_is_a_patch_release_only_within_a_known_minor_version() {
+        for (versions, want) in [
+            ("4.4.0 4.9.2 4.9.5 4.9.8 5.0.0 5.3.1 5.5.0 5.5.1", None),
+            ("4.9.9 5.3.4 5.4.1 5.5.2 5.5.17", Some(Newer::Patch)),
+            ("4.10.0 5.6.0 5.10.1 6.0.0", Some(Newer::Minor)),
+        ] {
+            for version in versions.split(' ') {
+                assert_eq!(Version::parse(version).unwrap().newer_than_known(), want, "{version}");
+            }
         }
     }
 

@@ -10,7 +10,7 @@ mod delivery_blocked;
 mod disk_pressure;
 mod duplicate_client_id;
 mod facts_contradict;
-mod guard_missing;
+pub(super) mod guard_missing;
 mod lag_without_consumer;
 mod log_held;
 mod messages_failing;

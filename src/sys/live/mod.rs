@@ -12,6 +12,7 @@ mod queries;
 
 use serde::{Deserialize, Serialize};
 
+use super::failed_start::FailedStart;
 #[cfg(not(target_family = "wasm"))]
 pub use queries::{fetch, fetch_claims};
 
@@ -75,6 +76,7 @@ pub struct Fetched {
     pub(crate) denied_kinds: Vec<String>,
     /// The Secrets for which Pods of the cluster wait.
     pub(crate) missing_secrets: Vec<String>,
+    pub(crate) failed_starts: Vec<FailedStart>,
 }
 
 /// Why a request failed.
@@ -102,4 +104,6 @@ pub enum Failure {
     ToolboxNotRunning(String),
     /// No toolbox runs, and Pods of the cluster wait for these Secrets.
     MissingSecrets(Vec<String>),
+    /// No toolbox runs, and these Pods of the cluster cannot start.
+    FailedStarts(Vec<FailedStart>),
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{Failure, Fetched, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request, Response, kubectl};
+use super::{FailedStart, Failure, Fetched, MAX_OUTPUT_BYTES, Query, REQUIRED_KINDS, Request, Response, kubectl};
 
 const ROCKETMQ_SELECTOR: &str = "--selector=app.kubernetes.io/name=rocketmq";
 
@@ -25,12 +25,14 @@ pub fn fetch(request: &Request, collector: fn() -> String) -> Response {
         Query::Snapshot => {
             let (cluster, pods) = find_pods(request)?;
             let missing_secrets = find_missing_secrets(request, &pods);
+            let failed_starts: Vec<FailedStart> = pods.iter().filter_map(FailedStart::from_pod).collect();
             let pod = match find_toolbox(cluster, &pods) {
                 Err(_) if !missing_secrets.is_empty() => return Err(Failure::MissingSecrets(missing_secrets)),
+                Err(_) if !failed_starts.is_empty() => return Err(Failure::FailedStarts(failed_starts)),
                 toolbox => format!("pod/{}", toolbox?),
             };
             let text = kubectl::run(request, "exec", &["-i", &pod, "-c", "toolbox", "--", "sh"], collector())?;
-            Ok(Fetched { text, missing_secrets, ..Fetched::default() })
+            Ok(Fetched { text, missing_secrets, failed_starts, ..Fetched::default() })
         }
     }
 }

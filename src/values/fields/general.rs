@@ -48,6 +48,12 @@ section! {
         "Whether to allow settings that can lose acknowledged messages, such as `emptyDir` storage. Do not enable in \
          production.",
         "允许可能丢失已确认消息的设置，例如 `emptyDir` 存储。生产环境请保持关闭。";
+    "acceptUntestedVersion" accept_untested_version: String = Kind::text("", &format::VERSION),
+        "Set this to the value of `version` to use a minor version of RocketMQ that is newer than `rmq`. Then \
+         `rmq survives` gives no verdict, and `rmq lint --production` fails. Patch releases do not need it. See \
+         docs/guides/upgrade.md.",
+        "要使用比 `rmq` 更新的 RocketMQ 次版本，请把此项设为与 `version` 相同的值。此时 `rmq survives` 不给出结论，\
+         `rmq lint --production` 无法通过。补丁版本不需要此项。见 docs/zh/guides/upgrade.md。";
     "clusterName" cluster_name: String = Kind::text("DefaultCluster", &format::BROKER_NAME),
         "The RocketMQ cluster name (`brokerClusterName`), used by `mqadmin -c` and RocketMQ Dashboard. It does not \
          affect Kubernetes object names. With `mode: controller`, do not change it on a running cluster: the first \

@@ -2277,15 +2277,15 @@ spec:
     - alert: RocketMQGuardMissing
       expr: |-
         max by (pod) (up{job="default/rocketmq", container="broker"} == 1)
-        unless on (pod) rmq_replication_guard_complete{job="default/rocketmq"} == 1
+        unless on (pod) rmq_missing_repairs{job="default/rocketmq"} == 0
       for: 10m
       labels:
         severity: warning
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Broker {{ $labels.pod }} does not report a complete replication guard: a failover can lose acknowledged messages."
-        summary_zh: "Broker {{ $labels.pod }} 未报告完整的复制保护：故障切换可能丢失已确认的消息。"
+        summary: "Broker {{ $labels.pod }} does not report all repairs of the agent: one is missing, or the agent did not load."
+        summary_zh: "Broker {{ $labels.pod }} 未报告 agent 的全部修复项：有修复项缺失，或 agent 没有加载。"
         command: "rmq status --live -n default --name rocketmq"
         runbook: "rmq explain RocketMQGuardMissing"
     - alert: RocketMQSendsRefused

@@ -289,7 +289,7 @@ export const en = {
   failReset: "Restore all",
   comma: ", ",
   failPod: "Or a Pod",
-  failUnknown: "The impact cannot be determined from these manifests.",
+  failUnknown: "The impact cannot be determined for this cluster.",
   leftToDo: "Remaining setup steps",
   allSteps: "All steps",
   stepsBefore: "Prepare",

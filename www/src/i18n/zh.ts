@@ -281,7 +281,7 @@ export const zh: Record<keyof typeof en, string> = {
   failReset: "全部恢复",
   comma: "、",
   failPod: "或某个 Pod",
-  failUnknown: "无法从这些清单判断后果。",
+  failUnknown: "无法判断故障对该集群的影响。",
   leftToDo: "待完成的准备工作",
   allSteps: "全部步骤",
   stepsBefore: "准备",

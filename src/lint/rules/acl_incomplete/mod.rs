@@ -1,10 +1,7 @@
 //! ACL that is enabled, but leaves requests unchecked.
-//!
-//! `cargo xtask e2e acl-versions` shows which requests RocketMQ 5.5.1 allows without `rmq`'s provider.
 
 use super::{ModelCheck, Rule};
-use crate::cluster::access_control::PROVIDER_CLASS;
-use crate::cluster::{Cluster, Role};
+use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, msg};
 
 pub(crate) const CODE: Code = Code { number: 712, name: "acl-incomplete" };
@@ -40,10 +37,5 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .note("unless your class denies them too, any ACL user may read the administrator's password")
                 .help("remove this key from the values"),
         );
-    } else if !cluster.loads_acl_provider(Role::Broker) {
-        let message = msg!("`rmq` omits its ACL provider, which is not tested with RocketMQ {}", *cluster.version);
-        let note = "without it, RocketMQ 5.5.1 lets any user read other topics, and can lose transactional messages";
-        let help = msg!("upgrade `rmq`, or test `broker.config.authorizationProvider: {}` first", PROVIDER_CLASS);
-        diagnostics.push(cluster.version.warning(CODE, message).note(note).help(help));
     }
 }

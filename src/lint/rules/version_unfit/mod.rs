@@ -1,4 +1,4 @@
-//! A replicated mode that is unsupported, can lose topics, or is untested on this RocketMQ version.
+//! A RocketMQ version that is untested, or on which a replicated mode is unsupported or can lose topics.
 //!
 //! Sources:
 //! - apache/rocketmq#9984, fixed in 5.5.0.
@@ -38,8 +38,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// RocketMQ 4 cannot reject a message for lack of a replica.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    if cluster.version.is_untested_minor() {
+        let message = msg!("RocketMQ {} is untested: no guarantee about messages or access applies", *cluster.version);
+        let help = msg!("upgrade `rmq`, or use a version that `rmq version` lists");
+        diagnostics.push(cluster.version.warning(CODE, message).help(help));
+    }
+    // RocketMQ 4 cannot reject a message for lack of a replica.
     let is_synchronous = *cluster.mode == Mode::Replicated && *cluster.brokers.acknowledge == Acknowledge::TwoCopies;
     if is_synchronous && !cluster.version.is_v5() {
         diagnostics.push(
@@ -102,7 +107,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
                     msg!("{} can lose topics on RocketMQ {}", subject, version_number),
                 )
                 .note(
-                    "on 5.3.2 to 5.4.0, a slave deletes all topics and consumer groups during each metadata sync, \
+                    "on 5.3.2 to 5.4.x, a slave deletes all topics and consumer groups during each metadata sync, \
                      so a failover at that moment loses them",
                 )
                 .help(input_kind.select_message(

@@ -65,6 +65,8 @@ fn check_usage_with_cleaner(topology: &Topology<'_>, broker: &Broker, percent: u
 /// Reports a broker whose disk usage, `percent`, is near or above the limit at which it deletes or rejects messages.
 fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
     let rejects_above = broker.stock_full_percent();
+    let deletion_limit = broker.forced_deletion_percent();
+    outcome.may_delete_unread |= deletion_limit.is_some_and(|limit| percent + MARGIN_PERCENT > limit);
     let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
     if percent > rejects_above {
         let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
@@ -74,9 +76,7 @@ fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, out
             _ => outcome.report(finding),
         };
     }
-    let (limit, consequence) = if let Some(deletes_above) =
-        broker.forced_deletion_percent().filter(|limit| *limit < rejects_above)
-    {
+    let (limit, consequence) = if let Some(deletes_above) = deletion_limit.filter(|limit| *limit < rejects_above) {
         (deletes_above, msg!("above {}%, the broker deletes its oldest messages, even unconsumed ones", deletes_above))
     } else {
         (rejects_above, msg!("above {}%, the broker rejects new messages", rejects_above))
@@ -100,6 +100,7 @@ fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, 
     // A broker that has never deleted a file keeps every message, however young the oldest one is.
     if first_offset == Some(0) {
         if let Some(finding) = check_growth(topology, group, master) {
+            outcome.may_delete_unread = true;
             outcome.report(finding);
         }
         return;
@@ -122,6 +123,7 @@ fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, 
             .note(msg!("a consumer group that stops for longer than that loses messages"))
             .note(msg!("this is normal for a while after you raise the retention"))
             .help(msg!("expand the volumes, or lower `fileReservedTime` to the retention that they can hold"));
+        outcome.may_delete_unread = true;
         outcome.report(finding);
     }
 }

@@ -1,0 +1,2 @@
+version: 5.6.0
+acceptUntestedVersion: 5.6.0
