@@ -153,7 +153,7 @@ fn the_readme_lists_only_tested_versions() {
         "xtask/src/tools/go.rs",
         "xtask/src/tools/nodes/mod.rs",
         "xtask/src/tools/rocketmq.rs",
-        "tests/e2e/src/scenario/acl/mod.rs",
+        "tests/e2e/src/scenario/security/acl/mod.rs",
     ]
     .map(|file| project_root().join(file))
     .to_vec();

@@ -18,8 +18,9 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::cluster::Cluster;
 use crate::scenario::durability::controllers::group_state;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
+use crate::scenario::shell::Shell;
 use crate::scenario::traffic::Traffic;
-use crate::scenario::{ROCKETMQ_5, Scenario, faults};
+use crate::scenario::{ROCKETMQ_5, Scenario, faults, kubectl_wrapper};
 use crate::tools::Tools;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -68,6 +69,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let stopped = release.pod(&first.name)?;
     faults::await_healthy(&release, BROKER_GROUP, others.len())?;
     traffic.await_acknowledgements()?;
+    check_status(&release, &stopped)?;
     ensure_stays_out(&release, &stopped)?;
     traffic.await_acknowledgements()?;
 
@@ -94,6 +96,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.verify(measured)?;
     harness.delete_release(&release)?;
     Ok(fs::remove_dir_all(jars)?)
+}
+
+fn check_status(release: &Release, pod: &PodHandle) -> Result<()> {
+    let shell = Shell::new(&release.testbed, "incompatible", &[])?;
+    kubectl_wrapper::install(&release.testbed, &release.namespace, &shell.dir)?;
+    let report = shell.run(&format!("PATH=$PWD:$PATH rmq status --live -n {} 2>&1", release.namespace), 1)?;
+    let expected = format!("Pod `{}` cannot start without the repair `ReplicationGuard`", pod.name);
+    Assertion::Repairs.check(report.contains(&expected), || format!("`rmq status` reports:\n{report}"))
 }
 
 /// Copies the jars of RocketMQ 5.5.0 to `target`, with the method renamed.
