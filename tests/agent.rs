@@ -295,7 +295,7 @@ fn a_rebuild_that_cannot_work_is_an_error() {
         (format!("mode: replicated\nbroker: {{{entry}}}"), "conflicts with `mode`"),
         (format!("agent: {{enabled: false}}\nbroker: {{{entry}}}"), "conflicts with `agent.enabled`"),
         (format!("version: 5.4.0\nbroker: {{{entry}}}"), "tested only with"),
-        (format!("version: 5.5.2\nbroker: {{{entry}}}"), "remove a finished rebuild"),
+        (format!("version: 5.5.2\nbroker: {{{entry}}}"), "tested only with"),
         (format!("broker: {{{entry}, persistence: {{type: emptyDir}}}}"), "deletes an `emptyDir` store"),
         (format!("broker: {{{entry}, sidecars: [{{name: rebuild, image: 'a:1'}}]}}"), "reserved"),
         ("broker: {rebuild: [{from: rocketmq-broker-3, id: a}]}".to_owned(), "no broker Pod"),

@@ -40,6 +40,7 @@ jobs:
         - bench --cluster recovery-cost status-scale coordinator-footprint
         - prove rmq mutants-all helm-chart-all clients-all install-from-git
         - prove faults launcher helm-values install kubectl-plugin
+        - prove doc judges kustomize patches
         - prove page page-applied
         - prove key-tables corefile-words corefile-mutants
         - prove parity-dist page-dist helm-plugins-dist releases

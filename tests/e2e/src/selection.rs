@@ -115,7 +115,7 @@ mod tests {
     #[test]
     fn selects_by_name_claim_level_and_nodes() {
         assert_eq!(names("--real"), ["master-replaced"]);
-        assert_eq!(names("durability --level push --simulated"), ["chaos"]);
+        assert_eq!(names("storage --level push --simulated"), ["misbehaving"]);
         assert_eq!(names("observability power-cut --level core --skip status"), ["power-cut", "alerts"]);
         assert!(names("observability").contains(&"series") && !names("installation").contains(&"manifests"));
         assert_eq!(names("--oldest 1 --batch zones,boot"), ["boot", "zones"]);

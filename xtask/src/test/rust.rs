@@ -44,16 +44,16 @@ pub fn test_rmq_package() -> Result<()> {
     process::run(cargo().args(["test", "--no-fail-fast"]).env("RMQ_SWEEP", "all"))
 }
 
-/// Tests the packages other than `rmq`.
+/// Tests the packages other than `rmq` and the launcher.
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_other_packages() -> Result<()> {
-    let workspace = run_cargo(
-        "test --workspace --exclude rmq --exclude rmq-launcher --exclude sandbox --exclude glue --no-fail-fast",
-    );
-    // Tested alone, the launcher shares its build of wasmtime with the later steps.
-    let launcher = run_cargo("test --package rmq-launcher --no-fail-fast");
-    workspace.and(launcher)
+    run_cargo("test --workspace --exclude rmq --exclude rmq-launcher --exclude sandbox --exclude glue --no-fail-fast")
+}
+
+/// Tested alone, the launcher shares its build of wasmtime with the other steps.
+pub fn test_launcher() -> Result<()> {
+    run_cargo("test --package rmq-launcher --no-fail-fast")
 }
 
 fn run_cargo(args: &str) -> Result<()> {

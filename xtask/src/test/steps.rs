@@ -68,12 +68,12 @@ pub const STEPS: &[Step] = &[
     // The WASI module compiles for minutes on one core, so the earlier steps use the other cores meanwhile.
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds)
         .with_prefetch(|| build::wasi_module(Profile::Guest).map(drop)),
-    step("cluster", Test, "a real cluster loses no message of any Java, Spring or Go client during five faults", e2e::PREREQUISITES, || e2e::run_scenarios(&["chaos"]))
+    step("cluster", Test, "a real cluster loses no message to misbehaving consumers and a failover, and recovers", e2e::PREREQUISITES, || e2e::run_scenarios(&["misbehaving"]))
         .with_prefetch(e2e::fetch_tools),
 
     step("features", Prove, "all packages share one build of the library", RUST, features::check),
     step("clippy", Prove, "clippy reports no warnings in the workspace", RUST, rust::run_clippy),
-    step("doc", Prove, "the Rust documentation has no broken links", RUST, rust::check_docs),
+    step("doc", ProveAll, "the Rust documentation has no broken links", RUST, rust::check_docs),
     step("others", Prove, "`cargo test` of the other packages: front ends, test crates and xtask", RUST, rust::test_other_packages),
     step("workflows", Prove, "the GitHub workflows pass actionlint", &[Go], workflows::check),
     step("scripts", Prove, "the Python and Node.js test clients pass Ruff and ESLint", &[Python, Node, Npm], scripts::check),
@@ -96,8 +96,8 @@ pub const STEPS: &[Step] = &[
     step("key-tables", ProveAll, "the tables of config keys and defaults match RocketMQ's published jars", &[Jdk, Maven], || keys::generate(OutputMode::Check)),
     step("config-reader", Prove, "RocketMQ reads every rendered config file as written", &[RustToolchain, CCompiler, Jdk, Maven], config_reader::run),
     step("import-acl", Prove, "no account gains a permission through `rmq import`, by RocketMQ's own ACL checks", &[RustToolchain, CCompiler, Jdk, Maven], import_acl::run),
-    step("launcher", ProveAll, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
-    step("judges", Prove, "the reference tools build", &[Go], tools::build_go_tools)
+    step("launcher", ProveAll, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, || rust::test_launcher().and(launcher::check())),
+    step("judges", ProveAll, "the reference tools build", &[Go], tools::build_go_tools)
         .with_prefetch(tools::build_go_tools),
     step("corefile-words", ProveAll, "the known Corefile plugins and options match CoreDNS", &[Go], tools::coredns::check),
     step("helm-values", ProveAll, "values merge as in Helm 3 and 4", RUST_AND_GO, helm_values::run),
@@ -109,12 +109,12 @@ pub const STEPS: &[Step] = &[
     step("helm-chart", ProveAll, "the chart works in Helm 3 and 4 as documented", RUST_AND_GO, helm_chart::run),
     step("helm-chart-all", ProveAll, "like `helm-chart`, and the chart passes every value to rmq", RUST_AND_GO, helm_chart::run_all),
     step("kubectl-plugin", ProveAll, "`kubectl rmq` behaves like `rmq`, and tab completion works", RUST_AND_GO, kubectl_plugin::run),
-    step("kustomize", Prove, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
-    step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
+    step("kustomize", ProveAll, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
+    step("patches", ProveAll, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
     step("clients", ProveAll, "the programs of `rmq client` compile in every language", CLIENT_PREREQUISITES, clients::run),
     step("clients-all", ProveAll, "like `clients`, for every test cluster and client location", CLIENT_PREREQUISITES, clients::run_all),
     step("page-applied", ProveAll, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
-    step("e2e", ProveQuick, "real clusters work with CoreDNS and ACL, and recover from misbehaving consumers", e2e::PREREQUISITES, || e2e::run_scenarios(&["--simulated", "--skip", "chaos"])),
+    step("e2e", ProveQuick, "real clusters start, and work with CoreDNS and ACL", e2e::PREREQUISITES, || e2e::run_scenarios(&["--simulated", "--skip", "misbehaving"])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: a master is deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),
     step("e2e-all", ProveAll, "all e2e scenarios on simulated nodes", e2e::PREREQUISITES, || e2e::run_scenarios(&["--all", "--simulated"])),

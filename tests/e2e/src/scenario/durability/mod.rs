@@ -53,7 +53,7 @@ pub const SCENARIOS: &[Entry] = &[
     full(&idle_queues::repaired::SCENARIO),
     core(&power_cut::SCENARIO),
     full(&known_defect::SCENARIO),
-    push(&chaos::profiles::SHORT),
+    core(&chaos::profiles::SHORT),
     full(&chaos::profiles::WORST_CASES),
     core(&chaos::profiles::SECURED).long(),
     full(&chaos::profiles::TWO_GROUPS).long(),

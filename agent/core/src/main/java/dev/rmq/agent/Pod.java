@@ -91,7 +91,7 @@ public final class Pod {
         }
     }
 
-    private static Properties read(Path file) throws IOException {
+    public static Properties read(Path file) throws IOException {
         Properties properties = new Properties();
         try (InputStream input = Files.newInputStream(file)) {
             properties.load(input);

@@ -13,6 +13,7 @@ import dev.rmq.proxy.ProxyHealth;
 
 import java.io.IOException;
 import java.net.URL;
+import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -21,6 +22,8 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The entry point inside a server's JVM: {@code
@@ -87,7 +90,7 @@ public final class JavaAgent {
             stages.addAll(EnumSet.of(Stage.CONTROLLER, Stage.RAFT_LOG));
         }
 
-        Properties config = isBroker ? pod.config() : new Properties();
+        Properties config = isBroker ? brokerConfig(command, pod) : new Properties();
         Installer installer = Installer.forPod(new Setup(config));
         Installer.current = installer;
         installer.check(stages);
@@ -101,9 +104,16 @@ public final class JavaAgent {
             }
         }
         LockoutGuard.check(pod);
-        if (isBroker) {
+        // A tool that inherits the broker's JVM options must not touch the open store.
+        if (command.contains("BrokerStartup")) {
             installer.run(Stage.BROKER_CONFIG, config);
         }
+    }
+
+    /** A patch can give the broker another file than the one that `rmq` renders. */
+    private static Properties brokerConfig(String command, Pod pod) throws IOException {
+        Matcher option = Pattern.compile(" (?:-c|--configFile) (\\S+)").matcher(command);
+        return option.find() ? Pod.read(Paths.get(option.group(1))) : pod.config();
     }
 
     /** RocketMQ reads only the first service file, and starts without a class that fails. */

@@ -1,16 +1,16 @@
 package dev.rmq.broker.users;
 
-import org.apache.rocketmq.auth.authorization.model.Resource;
-import org.apache.rocketmq.auth.authorization.enums.Decision;
-import org.apache.rocketmq.common.action.Action;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.apache.rocketmq.auth.authentication.model.User;
 import org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider;
+import org.apache.rocketmq.auth.authorization.enums.Decision;
 import org.apache.rocketmq.auth.authorization.model.Acl;
+import org.apache.rocketmq.auth.authorization.model.Resource;
 import org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider;
 import org.apache.rocketmq.auth.config.AuthConfig;
+import org.apache.rocketmq.common.action.Action;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,8 @@ public class DamagedUsersTest {
         try {
             users.createUser(User.of(name, "password")).join();
             List<Resource> topics = List.of(Resource.ofTopic("orders"));
-            rules.createAcl(Acl.of(User.of(name), topics, List.of(Action.PUB), null, Decision.DENY)).join();
+            rules.createAcl(Acl.of(User.of(name), topics, List.of(Action.PUB), null, Decision.DENY))
+                    .join();
             return List.of(
                     users.listUser(null).join().size(), rules.listAcl(null, null).join().size());
         } finally {
