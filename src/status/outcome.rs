@@ -10,6 +10,7 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity};
 type Gaps = BTreeMap<Message, BTreeSet<String>>;
 
 /// The result of one check.
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent fact")]
 pub(super) struct Outcome {
     pub(super) code: Code,
     findings: Vec<Diagnostic>,
