@@ -72,5 +72,5 @@ pub fn command() -> Command {
 /// Runs one Maven process at a time. Test steps run concurrently, and share the local repository.
 fn run_locked(maven: &mut Command) -> Result<()> {
     let _lock = cache::lock_exclusive(&cache::root()?.join(".maven.lock"), "a Maven project")?;
-    process::output(maven).map(drop)
+    process::run_buffered(maven)
 }

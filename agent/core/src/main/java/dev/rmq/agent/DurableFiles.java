@@ -2,6 +2,7 @@ package dev.rmq.agent;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,6 +20,14 @@ public final class DurableFiles {
         } catch (NoSuchFileException e) {
             return new byte[0];
         }
+    }
+
+    public static String readText(Path file) throws IOException {
+        return new String(read(file), StandardCharsets.UTF_8);
+    }
+
+    public static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Replaces a file, so that a power loss leaves its old or its new content. */

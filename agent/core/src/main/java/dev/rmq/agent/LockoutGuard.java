@@ -39,15 +39,16 @@ public final class LockoutGuard {
     /**
      * Exits if the server is blocked, unless it is a broker that starts as a replica. Its master
      * needs it to accept messages, and a restarted old broker returns blocked too.
+     *
+     * @param config the broker.conf, or nothing in another server
      */
-    public static void check(Pod pod) throws IOException, GeneralSecurityException {
+    public static void check(Properties config) throws IOException, GeneralSecurityException {
         String firstBrokers = System.getProperty(PROPERTY);
         if (firstBrokers == null) {
             return;
         }
         Client client = new Client(Boolean.getBoolean("tls.enable"), null);
-        boolean isBroker = System.getProperty("sun.java.command", "").contains("BrokerStartup");
-        Properties config = isBroker ? pod.config() : new Properties();
+
         if (!blocks(AclState.ofFirst(client, firstBrokers.split(",")), config, REASON)) {
             return;
         }

@@ -16,6 +16,7 @@ import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.function.Consumer;
 
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
 public final class Pod {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS ");
     private static final String CONFIG_SUFFIX = ".conf";
+
+    /** The view of the agent inside a server's JVM, whose log it shares. */
+    public static final Pod AGENT = new Pod("rmq-agent: ");
 
     private final String name = System.getenv("POD_NAME");
     private final Path health = Paths.get("/tmp/rmq-health");
@@ -44,7 +48,7 @@ public final class Pod {
                 Files.write(message.toPath(), (reason + "\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
-            System.out.println("rmq-agent: cannot write the termination message: " + e);
+            AGENT.log("cannot write the termination message: " + e);
         }
         Runtime.getRuntime().halt(1);
     }
@@ -53,6 +57,10 @@ public final class Pod {
         // Server responses can contain line breaks; one decision stays one line.
         String time = JsonLines.IS_ENABLED ? "" : TIME.format(LocalTime.now());
         System.out.println(time + logPrefix + line.replaceAll("\\p{Cntrl}", " "));
+    }
+
+    public void log(String format, Object... arguments) {
+        log(String.format(Locale.ROOT, format, arguments));
     }
 
     /** Returns the config that the broker started with. The ConfigMap may be newer. */

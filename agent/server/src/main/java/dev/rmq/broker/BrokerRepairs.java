@@ -31,9 +31,7 @@ public final class BrokerRepairs {
 
     /** Returns the running config, with the keys that RocketMQ ignores. */
     public static Properties settings(BrokerController broker) {
-        return Internals.call(
-                configuration(broker),
-                "remoting.Configuration#getAllConfigs(0)|common.Configuration#getAllConfigs(0)");
+        return Internals.call(configuration(broker), "remoting.Configuration#getAllConfigs(0)");
     }
 
     /** Sets a key of the running config. */

@@ -10,6 +10,11 @@ import java.io.IOException;
 public final class Calls {
     private Calls() {}
 
+    public static byte[] read(BrokerOuterAPI api, String address, int code, int timeoutMillis)
+            throws Exception {
+        return read(api, address, RemotingCommand.createRequestCommand(code, null), timeoutMillis);
+    }
+
     /** Sends a request, and returns the body of its response. */
     public static byte[] read(
             BrokerOuterAPI api, String address, RemotingCommand request, int timeoutMillis)

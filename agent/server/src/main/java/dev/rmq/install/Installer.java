@@ -43,7 +43,7 @@ public final class Installer {
                 Repairs.ALL,
                 new Linkage(Installer.class.getClassLoader(), Version.RUNNING),
                 setup,
-                line -> System.out.println("rmq-agent: " + line),
+                Pod.AGENT::log,
                 line -> Pod.exit("rmq-agent: " + line + ADVICE));
     }
 

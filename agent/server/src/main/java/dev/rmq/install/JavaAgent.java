@@ -1,5 +1,6 @@
 package dev.rmq.install;
 
+import dev.rmq.agent.Background;
 import dev.rmq.agent.EventLoop;
 import dev.rmq.agent.JsonLines;
 import dev.rmq.agent.Launcher;
@@ -47,7 +48,7 @@ public final class JavaAgent {
             throws GeneralSecurityException, InterruptedException, IOException {
         JsonLines.install();
         List<String> words = Arrays.asList(String.valueOf(options).split(","));
-        Pod pod = new Pod("rmq-agent: ");
+        Pod pod = Pod.AGENT;
         System.setProperty(Relay.PROPERTY, String.valueOf(words.contains("forward")));
         prepareRepairs(pod, words);
         if (words.contains("controller")) {
@@ -64,10 +65,11 @@ public final class JavaAgent {
                 ProxyHealth proxy = new ProxyHealth(client, pod, System.getenv());
                 proxy.awaitMaster();
                 // The first brokers may have been down before.
-                LockoutGuard.check(pod);
-                Client.daemon(proxy::report).start();
+                LockoutGuard.check(new Properties());
+                proxy.startReports();
             } else if (words.contains("broker")) {
-                Client.daemon(() -> guardBroker(pod, client, words.contains("election"))).start();
+                boolean hasElections = words.contains("election");
+                Background.repeat("rmq-guard", RETRY_MS, () -> runGuard(pod, client, hasElections));
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             pod.log("cannot start, so this Pod will not become ready: " + e);
@@ -103,9 +105,10 @@ public final class JavaAgent {
                 }
             }
         }
-        LockoutGuard.check(pod);
+        boolean isServer = command.contains("BrokerStartup");
+        LockoutGuard.check(isServer ? config : new Properties());
         // A tool that inherits the broker's JVM options must not touch the open store.
-        if (command.contains("BrokerStartup")) {
+        if (isServer) {
             installer.run(Stage.BROKER_CONFIG, config);
         }
     }
@@ -135,21 +138,6 @@ public final class JavaAgent {
                 }
             }
             LockSupport.parkNanos(POLL_NANOS);
-        }
-    }
-
-    private static void guardBroker(Pod pod, Client client, boolean hasElections) {
-        try {
-            while (true) {
-                try {
-                    runGuard(pod, client, hasElections);
-                } catch (IOException | RuntimeException e) {
-                    pod.log("restarting the agent after an error: " + e);
-                    Thread.sleep(RETRY_MS);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

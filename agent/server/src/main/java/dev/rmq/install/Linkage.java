@@ -83,7 +83,7 @@ final class Linkage {
         }
         for (ClassFile.Reference reference : file.references) {
             if (!isPlatform(reference.owner) && !resolves(reference)) {
-                lacking.add(reference.owner + "." + reference.member);
+                lacking.add(reference.owner + "." + readable(reference.member));
             }
         }
         for (String literal : file.literals) {
@@ -146,7 +146,7 @@ final class Linkage {
                             && descriptor(member).startsWith("(")
                             && !member.startsWith("<");
             if (isOverride && !declares(parents, member, Modifier.FINAL | Modifier.STATIC)) {
-                lacking.add("an inherited method " + member);
+                lacking.add("the inherited method " + readable(member));
             }
         });
         for (ClassFile parent : parents) {
@@ -157,7 +157,7 @@ final class Linkage {
                 if (Modifier.isAbstract(flags)
                         && !Modifier.isAbstract(file.access)
                         && !declares(types, member, Modifier.ABSTRACT)) {
-                    lacking.add("an implementation of " + parent.name + "." + member);
+                    lacking.add("an implementation of " + parent.name + "." + readable(member));
                 }
             });
         }
@@ -199,6 +199,13 @@ final class Linkage {
             }
         }
         return matches == 1;
+    }
+
+    /** Returns {@code put(...)} for {@code put:(I)V}, and the name alone for a field. */
+    private static String readable(String member) {
+        return member.replaceFirst(":\\(\\).*", "()")
+                .replaceFirst(":\\(.*", "(...)")
+                .replaceFirst(":.*", "");
     }
 
     private static String descriptor(String member) {

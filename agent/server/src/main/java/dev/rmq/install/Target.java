@@ -20,6 +20,22 @@ final class Target {
     private static final Pattern FORM =
             Pattern.compile("([a-z0-9.]+\\.[A-Z][\\w$]*)#(?:'(\\w+)'|([\\w$<>]+)(?:\\((\\d)\\))?)");
 
+    /** What a name is in the default RocketMQ, and what it is in another version. */
+    private static final String[][] RENAMED = {
+        {"MessagingActivity", "MessingActivity"},
+        {"broker.schedule.", "store.schedule."},
+        {"client.impl.mqclient.", "proxy.service.mqclient."},
+        {"common.message.MessageExtBrokerInner", "store.MessageExtBrokerInner"},
+        {"common.utils.AbstractStartAndShutdown", "proxy.common.AbstractStartAndShutdown"},
+        {"common.Pair", "remoting.common.Pair"},
+        {"remoting.Configuration", "common.Configuration"},
+        {"remoting.protocol.heartbeat.", "common.protocol.heartbeat."},
+        {"remoting.protocol.subscription.", "common.subscription."},
+        {"store.logfile.", "store."},
+        {"store.queue.FileQueueLifeCycle", "store.ConsumeQueue"},
+        {"store.MessageStore", "store.DefaultMessageStore"}
+    };
+
     final String className;
 
     /** Null for text. */
@@ -42,8 +58,15 @@ final class Target {
     /** Returns the alternatives in a literal, or none if it names no target. */
     static List<Target> parse(String literal) {
         List<Target> alternatives = new ArrayList<>();
-        Matcher parts = FORM.matcher(literal);
-        while (literal.indexOf('#') > 0 && parts.find()) {
+        if (literal.indexOf('#') < 0) {
+            return alternatives;
+        }
+        StringBuilder names = new StringBuilder(literal);
+        for (String[] name : RENAMED) {
+            names.append('|')
+                    .append(literal.contains(name[0]) ? literal.replace(name[0], name[1]) : "");
+        }
+        for (Matcher parts = FORM.matcher(names); parts.find(); ) {
             alternatives.add(new Target(parts));
         }
         return alternatives;

@@ -13,9 +13,7 @@ public final class Threads {
     public static final String REVIVAL =
             Internals.text("broker.processor.PopReviveService#'PopReviveService_'|4");
     public static final String DELAYS =
-            Internals.text(
-                    "broker.schedule.ScheduleMessageService#'ScheduleMessageTimerThread_'"
-                        + "|store.schedule.ScheduleMessageService#'ScheduleMessageTimerThread_'");
+            Internals.text("broker.schedule.ScheduleMessageService#'ScheduleMessageTimerThread_'");
 
     /** Delivers delayed messages with {@code enableScheduleAsyncDeliver}. */
     public static final String ASYNC_DELAYS =

@@ -2,14 +2,14 @@ package dev.rmq.namesrv;
 
 import dev.rmq.agent.ha.Requests;
 import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.install.RequestHook;
 
 import org.apache.rocketmq.namesrv.NamesrvController;
 import org.apache.rocketmq.namesrv.NamesrvStartup;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Rejects the KV config that a name server without a volume would lose with its Pod. */
-final class KvConfigGuard implements RPCHook {
+final class KvConfigGuard implements RequestHook {
     static void install(NamesrvController nameServer) {
         if (!NamesrvStartup.getProperties().containsKey("kvConfigPath")) {
             nameServer.getRemotingServer().registerRPCHook(new KvConfigGuard());
@@ -25,8 +25,4 @@ final class KvConfigGuard implements RPCHook {
                             + " Set namesrv.persistence.enabled: true");
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 }

@@ -1,5 +1,7 @@
 package dev.rmq.ports;
 
+import dev.rmq.agent.Pod;
+
 import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 
@@ -12,7 +14,7 @@ final class Denials {
     synchronized void log(String what, InetAddress source) {
         if (System.nanoTime() - lastLine >= INTERVAL_NANOS) {
             lastLine = System.nanoTime();
-            System.out.println("rmq-agent: denied " + what + " from " + source.getHostAddress());
+            Pod.AGENT.log("denied " + what + " from " + source.getHostAddress());
         }
     }
 }

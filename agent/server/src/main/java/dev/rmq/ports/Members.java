@@ -1,6 +1,6 @@
 package dev.rmq.ports;
 
-import dev.rmq.agent.remoting.Client;
+import dev.rmq.agent.Background;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The addresses behind some DNS names, such as that of a headless Service.
@@ -20,7 +19,7 @@ public final class Members {
     /** The system property with the name that lists a server's peers. It closes the ports. */
     public static final String PROPERTY = "rmq.members";
 
-    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REFRESH_MS = 1000;
 
     /** After this time, a name that fails while others resolve has been deleted. */
     private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -47,14 +46,7 @@ public final class Members {
     /** Returns the members that comma-separated names list, and keeps them up to date. */
     static Members watch(String names) {
         Members members = new Members(Arrays.asList(names.split(",")), InetAddress::getAllByName);
-        Runnable refresh =
-                () -> {
-                    while (true) {
-                        members.refresh(System.nanoTime());
-                        LockSupport.parkNanos(REFRESH_NANOS);
-                    }
-                };
-        Client.daemon(refresh).start();
+        Background.repeat("rmq-members", REFRESH_MS, () -> members.refresh(System.nanoTime()));
         return members;
     }
 

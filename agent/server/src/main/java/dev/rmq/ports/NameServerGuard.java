@@ -4,11 +4,11 @@ import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.Response;
+import dev.rmq.install.RequestHook;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.namesrv.NamesrvController;
 import org.apache.rocketmq.namesrv.NamesrvStartup;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Lets anyone read a name server's routes, and only members and guests change them. */
 @Since("5.3.0")
-public final class NameServerGuard implements RPCHook {
+public final class NameServerGuard implements RequestHook {
     /** The field by which a closed name server marks its list of brokers. */
     private static final String CLOSED = "rmqClosed";
 
@@ -85,9 +85,6 @@ public final class NameServerGuard implements RPCHook {
             }
         }
     }
-
-    @Override
-    public void doBeforeRequest(String address, RemotingCommand request) {}
 
     @Override
     public void doAfterResponse(String address, RemotingCommand request, RemotingCommand response) {

@@ -41,7 +41,6 @@ final class FifoConsumers implements InvocationHandler {
 
     private final MessagingProcessor processor;
     private final Map<String, Settings> settingsById = Internals.read(null, GrpcRequests.SETTINGS);
-    private final Pod pod;
 
     /** The last known types. A proxy forgets a type while the topic's brokers are down. */
     private final Map<String, TopicMessageType> types = new ConcurrentHashMap<>();
@@ -52,23 +51,19 @@ final class FifoConsumers implements InvocationHandler {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private FifoConsumers(ProxyParts proxy) {
-        pod = proxy.pod;
+
         processor = proxy.processor();
     }
 
     static void install(ProxyParts proxy) {
         FifoConsumers handler = new FifoConsumers(proxy);
         Internals.intercept(
-                GrpcRequests.part(GrpcRequests.SETTINGS_MANAGER),
+                GrpcRequests.part(GrpcRequests.RECEIVERS + "grpcClientSettingsManager"),
                 "proxy.grpc.v2.common.GrpcClientSettingsManager#messagingProcessor",
                 handler);
         Internals.intercept(
-                GrpcRequests.part(
-                        GrpcRequests.RECEIVERS
-                                + "routeActivity"
-                                + GrpcRequests.OLD_RECEIVERS
-                                + "routeActivity"),
-                GrpcRequests.PROCESSOR,
+                GrpcRequests.part(GrpcRequests.RECEIVERS + "routeActivity"),
+                GrpcRequests.ACTIVITY + "messagingProcessor",
                 handler);
         GrpcRequests.filter((context, request) -> {
             Resource topic = topicOf(request);
@@ -135,13 +130,10 @@ final class FifoConsumers implements InvocationHandler {
             String retries = "%RETRY%" + group + separator + topic;
             if (currentType(context, retries) != TopicMessageType.UNSPECIFIED) {
                 if (reported.add(retries)) {
-                    pod.log(
-                            "consumer group "
-                                    + group
-                                    + " receives "
-                                    + topic
-                                    + " out of order, because it has a retry topic: see"
-                                    + " docs/topics.md");
+                    Pod.AGENT.log(
+                            "consumer group %s receives %s out of order, because it has a retry"
+                                    + " topic: see docs/topics.md",
+                            group, topic);
                 }
                 return false;
             }

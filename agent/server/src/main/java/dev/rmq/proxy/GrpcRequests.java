@@ -6,26 +6,15 @@ import org.apache.rocketmq.proxy.grpc.v2.GrpcMessagingApplication;
 
 /** The receiver of the running proxy's gRPC requests. */
 final class GrpcRequests {
-    // RocketMQ 5.3 spells "Messaging" as "Messing".
-    private static final String RECEIVER =
-            "proxy.grpc.v2.GrpcMessagingApplication#grpcMessagingActivity"
-                    + "|proxy.grpc.v2.GrpcMessagingApplication#grpcMessingActivity";
-
     static final String ACTIVITY = "proxy.grpc.v2.AbstractMessagingActivity#";
-    static final String OLD_ACTIVITY = "|proxy.grpc.v2.AbstractMessingActivity#";
     static final String RECEIVERS = "proxy.grpc.v2.DefaultGrpcMessagingActivity#";
-    static final String OLD_RECEIVERS = "|proxy.grpc.v2.DefaultGrpcMessingActivity#";
-
-    /** The field in which the handler of each kind of gRPC request has the processor. */
-    static final String PROCESSOR =
-            ACTIVITY + "messagingProcessor" + OLD_ACTIVITY + "messagingProcessor";
 
     /** The settings of the gRPC clients, by client ID. */
     static final String SETTINGS =
             "proxy.grpc.v2.common.GrpcClientSettingsManager#CLIENT_SETTINGS_MAP";
 
-    static final String SETTINGS_MANAGER =
-            RECEIVERS + "grpcClientSettingsManager" + OLD_RECEIVERS + "grpcClientSettingsManager";
+    private static final String RECEIVER =
+            "proxy.grpc.v2.GrpcMessagingApplication#grpcMessagingActivity";
 
     /** Sees a gRPC request after its ACL check. */
     interface Filter {

@@ -1,8 +1,8 @@
 package dev.rmq.proxy;
 
+import dev.rmq.agent.Background;
 import dev.rmq.agent.EventLoop;
 import dev.rmq.agent.Pod;
-import dev.rmq.agent.remoting.Client;
 import dev.rmq.install.Internals;
 import dev.rmq.install.Since;
 
@@ -60,23 +60,19 @@ final class LostResponses {
         });
         MessagingProcessor processor = proxy.processor();
         Internals.intercept(
-                GrpcRequests.part(
-                        GrpcRequests.RECEIVERS
-                                + "receiveMessageActivity"
-                                + GrpcRequests.OLD_RECEIVERS
-                                + "receiveMessageActivity"),
-                GrpcRequests.PROCESSOR,
+                GrpcRequests.part(GrpcRequests.RECEIVERS + "receiveMessageActivity"),
+                GrpcRequests.ACTIVITY + "messagingProcessor",
                 (wrapper, method, arguments) -> {
                     if (Internals.is(
                             method, "proxy.processor.MessagingProcessor#addReceiptHandle(5)")) {
                         responses.onWritten(
                                 ((ProxyContext) arguments[0]).getRemoteAddress(),
-                                () -> release(processor, arguments, proxy.pod),
+                                () -> release(processor, arguments),
                                 EventLoop.now());
                     }
                     return Internals.passOn(processor, method, arguments);
                 });
-        Client.daemon(responses::watch).start();
+        Background.repeat("rmq-responses", INTERVAL_MS, () -> responses.sweep(EventLoop.now()));
     }
 
     void onRequest(Object client, long now) {
@@ -104,19 +100,8 @@ final class LostResponses {
         }
     }
 
-    private void watch() {
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL_MS);
-                sweep(EventLoop.now());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Takes the arguments of {@code addReceiptHandle}. */
-    private static void release(MessagingProcessor processor, Object[] added, Pod pod) {
+    private static void release(MessagingProcessor processor, Object[] added) {
         ProxyContext context = (ProxyContext) added[0];
         String group = (String) added[2];
         String id = (String) added[3];
@@ -129,10 +114,10 @@ final class LostResponses {
                 ReceiptHandle handle = ReceiptHandle.decode(kept.getReceiptHandleStr());
                 processor.changeInvisibleTime(
                         context, handle, id, group, kept.getTopic(), INVISIBLE_MS);
-                pod.log("released message " + id + " of a broken connection");
+                Pod.AGENT.log("released message " + id + " of a broken connection");
             }
         } catch (RuntimeException e) {
-            pod.log("cannot release message " + id + " of a broken connection: " + e);
+            Pod.AGENT.log("cannot release message " + id + " of a broken connection: " + e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rmq.proxy;
 
+import dev.rmq.agent.Background;
 import dev.rmq.agent.Pod;
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Request;
@@ -24,6 +25,7 @@ public final class ProxyHealth {
     private final Transport transport;
     private final Pod pod;
     private final Map<String, String> environment;
+    private boolean hasRepairs;
 
     /** Takes the container's environment. */
     public ProxyHealth(Transport transport, Pod pod, Map<String, String> environment) {
@@ -56,27 +58,23 @@ public final class ProxyHealth {
      * A proxy refreshes a route only on request, and serves that request from its cache. Polling
      * keeps the cache current, or the first consumer after a failover would be rejected.
      */
-    public void report() {
-        try {
-            boolean hasStarted = false;
-            while (true) {
-                String proxy = "127.0.0.1:" + environment.get("REMOTING_PORT");
-                Response response = transport.call(proxy, routeRequest().forProxy(), TIMEOUT_MS);
-                if (response.isAnswered() && !hasStarted) {
-                    hasStarted = true;
-                    installRepairs();
-                }
-                pod.reportHealth(response.isAnswered(), response.isSuccess());
-                Thread.sleep(INTERVAL_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public void startReports() {
+        Background.repeat("rmq-health", INTERVAL_MS, this::report);
+    }
+
+    private void report() {
+        String proxy = "127.0.0.1:" + environment.get("REMOTING_PORT");
+        Response response = transport.call(proxy, routeRequest().forProxy(), TIMEOUT_MS);
+        if (response.isAnswered() && !hasRepairs) {
+            installRepairs();
+            hasRepairs = true;
         }
+        pod.reportHealth(response.isAnswered(), response.isSuccess());
     }
 
     /** A label of the gauge {@code rocketmq_proxy_up} tells Prometheus if a repair is missing. */
     private void installRepairs() {
-        boolean isComplete = Installer.install(Stage.PROXY, new ProxyParts(pod)).isEmpty();
+        boolean isComplete = Installer.install(Stage.PROXY, new ProxyParts()).isEmpty();
         if (Version.RUNNING.isAtLeast("5.1.0")) {
             Label.set(isComplete);
         }

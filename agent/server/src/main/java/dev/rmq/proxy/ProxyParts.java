@@ -1,6 +1,5 @@
 package dev.rmq.proxy;
 
-import dev.rmq.agent.Pod;
 import dev.rmq.install.Internals;
 
 import org.apache.rocketmq.proxy.processor.MessagingProcessor;
@@ -9,11 +8,6 @@ import java.util.List;
 
 /** The objects of the running proxy, which has no extension point for them. */
 final class ProxyParts {
-    final Pod pod;
-
-    ProxyParts(Pod pod) {
-        this.pod = pod;
-    }
 
     MessagingProcessor processor() {
         return service(MessagingProcessor.class);
@@ -23,8 +17,7 @@ final class ProxyParts {
         List<?> services =
                 Internals.read(
                         Internals.read(null, "proxy.ProxyStartup#PROXY_START_AND_SHUTDOWN"),
-                        "common.utils.AbstractStartAndShutdown#startAndShutdownList"
-                                + "|proxy.common.AbstractStartAndShutdown#startAndShutdownList");
+                        "common.utils.AbstractStartAndShutdown#startAndShutdownList");
         for (Object service : services) {
             if (type.isInstance(service)) {
                 return type.cast(service);

@@ -1,7 +1,7 @@
 package dev.rmq.proxy;
 
+import dev.rmq.agent.Background;
 import dev.rmq.agent.Pod;
-import dev.rmq.agent.remoting.Client;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.logging.ch.qos.logback.classic.Level;
@@ -49,18 +49,7 @@ final class RepeatedWarnings extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     static void install(ProxyParts proxy) {
         RepeatedWarnings warnings = new RepeatedWarnings();
-        Client.daemon(() -> warnings.watch(proxy.pod)).start();
-    }
-
-    private void watch(Pod pod) {
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL_MS);
-                endInterval(pod::log);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Background.repeat("rmq-warnings", INTERVAL_MS, () -> warnings.endInterval(Pod.AGENT::log));
     }
 
     void endInterval(Consumer<String> log) {

@@ -1,7 +1,7 @@
 package dev.rmq.proxy;
 
+import dev.rmq.agent.Background;
 import dev.rmq.agent.Pod;
-import dev.rmq.agent.remoting.Client;
 import dev.rmq.install.Installer;
 import dev.rmq.install.Internals;
 
@@ -38,9 +38,7 @@ final class StaleConnections {
         "proxy.service.ClusterServiceManager#transactionClientAPIFactory"
     };
 
-    private static final String CLIENTS =
-            "client.impl.mqclient.MQClientAPIFactory#clients"
-                    + "|proxy.service.mqclient.MQClientAPIFactory#clients";
+    private static final String CLIENTS = "client.impl.mqclient.MQClientAPIFactory#clients";
     private static final String REMOTING = "remoting.netty.NettyRemotingClient";
 
     /** The connections of each of the proxy's remoting clients, by host:port. */
@@ -60,44 +58,34 @@ final class StaleConnections {
 
     static void install(ProxyParts proxy) {
         StaleConnections connections = new StaleConnections(proxy.processor());
-        Client.daemon(() -> connections.watch(proxy.pod)).start();
+        Background.repeat("rmq-connections", INTERVAL_MS, connections::closeStale);
     }
 
-    private void watch(Pod pod) {
+    private void closeStale() {
         try {
-            while (true) {
-                for (Map<?, ?> table : tables) {
-                    for (Map.Entry<?, ?> entry : table.entrySet()) {
-                        if (closeIfStale(entry.getKey().toString(), entry.getValue())) {
-                            pod.log("closed a connection to a former address of " + entry.getKey());
-                        }
-                    }
-                }
-                Thread.sleep(INTERVAL_MS);
+            for (Map<?, ?> table : tables) {
+                table.forEach((server, wrapper) -> closeIfStale(server.toString(), wrapper));
             }
         } catch (RuntimeException e) {
             Installer.onFailure("StaleConnections", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private boolean closeIfStale(String server, Object wrapper) {
+    private void closeIfStale(String server, Object wrapper) {
         long respondedAt =
                 Internals.<Long>read(wrapper, REMOTING + "$ChannelWrapper#lastResponseTime");
         if (System.currentTimeMillis() - respondedAt < SILENCE_MS) {
-            return false;
+            return;
         }
         Channel channel =
                 Internals.<ChannelFuture>read(wrapper, REMOTING + "$ChannelWrapper#channelFuture")
                         .channel();
         Object peer = channel.remoteAddress();
-        if (!(peer instanceof InetSocketAddress)
-                || !hasMoved(server, ((InetSocketAddress) peer).getAddress())) {
-            return false;
+        if (peer instanceof InetSocketAddress
+                && hasMoved(server, ((InetSocketAddress) peer).getAddress())) {
+            channel.close();
+            Pod.AGENT.log("closed a connection to a former address of " + server);
         }
-        channel.close();
-        return true;
     }
 
     /** Returns true if the host in {@code host:port} resolves, but not to that IP address. */

@@ -39,12 +39,8 @@ final class UnknownConsumers implements GrpcRequests.Filter {
     private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final String VALIDATE =
-            GrpcRequests.ACTIVITY
-                    + "validateTopicAndConsumerGroup(2)"
-                    + GrpcRequests.OLD_ACTIVITY
-                    + "validateTopicAndConsumerGroup(2)";
+            GrpcRequests.ACTIVITY + "validateTopicAndConsumerGroup(2)";
 
-    private final Pod pod;
     private final MessagingProcessor processor;
     private final ClientActivity clients;
     private final GrpcChannelManager channels;
@@ -52,21 +48,10 @@ final class UnknownConsumers implements GrpcRequests.Filter {
     private final AtomicLong nextLogTime = new AtomicLong(System.nanoTime());
 
     private UnknownConsumers(ProxyParts proxy) {
-        pod = proxy.pod;
+
         processor = proxy.processor();
-        clients =
-                GrpcRequests.part(
-                        GrpcRequests.RECEIVERS
-                                + "clientActivity"
-                                + GrpcRequests.OLD_RECEIVERS
-                                + "clientActivity");
-        channels =
-                Internals.read(
-                        clients,
-                        GrpcRequests.ACTIVITY
-                                + "grpcChannelManager"
-                                + GrpcRequests.OLD_ACTIVITY
-                                + "grpcChannelManager");
+        clients = GrpcRequests.part(GrpcRequests.RECEIVERS + "clientActivity");
+        channels = Internals.read(clients, GrpcRequests.ACTIVITY + "grpcChannelManager");
     }
 
     static void install(ProxyParts proxy) {
@@ -173,7 +158,7 @@ final class UnknownConsumers implements GrpcRequests.Filter {
         long now = System.nanoTime();
         long next = nextLogTime.get();
         if (now - next >= 0 && nextLogTime.compareAndSet(next, now + LOG_INTERVAL_NS)) {
-            pod.log("cannot serve a gRPC consumer until it resends its settings: " + cause);
+            Pod.AGENT.log("cannot serve a gRPC consumer until it resends its settings: " + cause);
         }
     }
 }

@@ -155,7 +155,7 @@ public final class Coordinator extends StateMachine {
         if (call.response.isAnswered() || call.response.outcome == Response.Outcome.REFUSED) {
             notHungAt = now;
         } else if (since(Math.max(notHungAt, lateAt)) >= HUNG_MS) {
-            restart("it has not responded for " + HUNG_MS / 1000 + " s");
+            restart("it has not responded for %s s", HUNG_MS / 1000);
         }
         HaStatus previous = local.status;
         HaStatus status = HaStatus.of(call);
@@ -261,11 +261,8 @@ public final class Coordinator extends StateMachine {
             replicatingAt = now;
         } else if (since(Math.max(replicatingAt, lateAt)) >= NOT_REPLICATING_MS) {
             restart(
-                    "it has not connected to master "
-                            + master.pod
-                            + " for "
-                            + NOT_REPLICATING_MS / 1000
-                            + " s");
+                    "it has not connected to master %s for %s s",
+                    master.pod, NOT_REPLICATING_MS / 1000);
         }
     }
 
@@ -292,16 +289,15 @@ public final class Coordinator extends StateMachine {
                 && state.requestedAt > storedEpochAt
                 && state.masterEpoch < storedEpoch) {
             restart(
-                    "the controllers assigned epoch "
-                            + state.masterEpoch
-                            + ", below its stored epoch "
-                            + storedEpoch);
+                    "the controllers assigned epoch %s, below its stored epoch %s",
+                    state.masterEpoch, storedEpoch);
         }
     }
 
-    private void restart(String reason) {
+    private void restart(String format, Object... arguments) {
         if (since(restartedAt) >= RESTART_INTERVAL_MS) {
             restartedAt = now;
+            String reason = String.format(format, arguments);
             actions.restartBroker("restarting " + group.self.pod + ": " + reason);
         }
     }

@@ -212,8 +212,7 @@ final class Failover {
                     machine.group.self.pod, bestOffset, silence / 1000.0, state.masterEpoch);
             machine.send(
                     machine.controllers.leader,
-                    Requests.elect(machine.group, state.inSync.get(best)),
-                    StateMachine.REQUEST_TIMEOUT_MS);
+                    Requests.elect(machine.group, state.inSync.get(best)));
         }
     }
 }

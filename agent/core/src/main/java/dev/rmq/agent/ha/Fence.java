@@ -59,11 +59,7 @@ final class Fence {
             ownValue = BrokerConfig.newFence(machine);
             value = ownValue;
             seenAt = machine.now;
-            write =
-                    machine.send(
-                            group.local,
-                            BrokerConfig.fence(value),
-                            StateMachine.REQUEST_TIMEOUT_MS);
+            write = machine.send(group.local, BrokerConfig.fence(value));
             return;
         }
         Call call = poll.take();
@@ -92,11 +88,7 @@ final class Fence {
             // The next reading shows whether this succeeded.
             readAt = StateMachine.NEVER;
             value = 0;
-            write =
-                    machine.send(
-                            group.local,
-                            config.update(unfencedValue, group.self.host, ""),
-                            StateMachine.REQUEST_TIMEOUT_MS);
+            write = machine.send(group.local, config.update(unfencedValue, group.self.host, ""));
         }
     }
 

@@ -56,13 +56,7 @@ final class Follower {
             return false;
         }
         Request next = requests.poll();
-        call =
-                next == null
-                        ? null
-                        : machine.send(
-                                machine.group.addressOf(broker),
-                                next,
-                                StateMachine.REQUEST_TIMEOUT_MS);
+        call = next == null ? null : machine.send(machine.group.addressOf(broker), next);
         return call == null;
     }
 }

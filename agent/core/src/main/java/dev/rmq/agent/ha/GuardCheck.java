@@ -1,7 +1,7 @@
 package dev.rmq.agent.ha;
 
 /**
- * Finds out whether a master has the replication guard ({@code dev.rmq.store}).
+ * Finds out whether a master has the replication guard.
  *
  * <p>Without the guard, an early election loses messages if the master's machine was only paused.
  */

@@ -40,8 +40,7 @@ final class StaleMaster {
             machine.log(
                     "stale master %s: demoting it, because %s is the master in epoch %d",
                     broker.pod, machine.group.podOf(state.master), state.masterEpoch);
-            machine.send(
-                    broker.address, Requests.roleChanged(state), StateMachine.REQUEST_TIMEOUT_MS);
+            machine.send(broker.address, Requests.roleChanged(state));
         }
     }
 }

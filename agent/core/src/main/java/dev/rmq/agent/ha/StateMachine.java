@@ -69,6 +69,10 @@ public abstract class StateMachine {
 
     abstract void step();
 
+    final Call send(String address, Request request) {
+        return send(address, request, REQUEST_TIMEOUT_MS);
+    }
+
     final Call send(String address, Request request, int timeoutMillis) {
         Call call = new Call(now);
         inFlight.put(++lastId, call);

@@ -210,12 +210,12 @@ final class Switchover {
             checkedAt = machine.now;
             candidates = state.inSyncReplicas(machine.group);
             candidates.sort(preference);
-            checks.add(machine.send(address, Requests.config(), StateMachine.REQUEST_TIMEOUT_MS));
+            checks.add(machine.send(address, Requests.config()));
             for (Member candidate : candidates) {
                 String at = machine.group.addressOf(candidate);
                 Request status =
                         isMasterBlocked ? Requests.haStatus().unsigned() : Requests.haStatus();
-                checks.add(machine.send(at, status, StateMachine.REQUEST_TIMEOUT_MS));
+                checks.add(machine.send(at, status));
             }
         }
         return false;
@@ -271,8 +271,7 @@ final class Switchover {
         election =
                 machine.send(
                         machine.controllers.leader,
-                        Requests.elect(machine.group, state.inSync.get(target.advertised)),
-                        StateMachine.REQUEST_TIMEOUT_MS);
+                        Requests.elect(machine.group, state.inSync.get(target.advertised)));
         return false;
     }
 
@@ -293,9 +292,7 @@ final class Switchover {
         }
         // With ACL, the old master rejects the controller's notification. It must be drained first.
         if (demotion == null && machine.group.hasAcl && fencedOffset >= 0) {
-            demotion =
-                    machine.send(
-                            address, Requests.roleChanged(state), StateMachine.REQUEST_TIMEOUT_MS);
+            demotion = machine.send(address, Requests.roleChanged(state));
         }
         isIdle &= demotion == null || demotion.isDone();
         int inSync = state.inSync.size() - (state.inSync.containsKey(master.advertised) ? 1 : 0);

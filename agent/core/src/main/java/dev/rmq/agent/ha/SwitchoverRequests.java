@@ -81,10 +81,7 @@ final class SwitchoverRequests {
 
     void delete() {
         for (String nameServer : machine.group.nameServers) {
-            machine.send(
-                    nameServer,
-                    Requests.delete(namespace(machine.group), master.advertised),
-                    StateMachine.REQUEST_TIMEOUT_MS);
+            machine.send(nameServer, Requests.delete(namespace(machine.group), master.advertised));
         }
     }
 

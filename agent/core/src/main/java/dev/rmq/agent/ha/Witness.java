@@ -46,11 +46,7 @@ final class Witness {
                         "replicas cannot reach %s: responding through %s",
                         machine.group.self.pod, nameServer);
             }
-            write =
-                    machine.send(
-                            nameServer,
-                            Requests.put(Requests.LIVENESS, self, suspicions),
-                            StateMachine.REQUEST_TIMEOUT_MS);
+            write = machine.send(nameServer, Requests.put(Requests.LIVENESS, self, suspicions));
         }
         refuted = suspicions;
     }

@@ -80,6 +80,19 @@ public final class Json {
         return value != null;
     }
 
+    /** Returns this value, or throws IllegalArgumentException if it is absent. */
+    public Json required() {
+        if (value == null) {
+            throw new IllegalArgumentException("a required member is missing");
+        }
+        return this;
+    }
+
+    /** Returns an integer, which may be quoted, or throws IllegalArgumentException. */
+    public long integer() {
+        return Long.parseLong(text(""));
+    }
+
     /** Returns a member of this object. */
     public Json get(String key) {
         Json member = members().get(key);

@@ -1,6 +1,7 @@
 package dev.rmq.agent.remoting;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -10,7 +11,6 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -43,13 +43,9 @@ final class Connection {
     }
 
     Response exchange(Request request, Map<String, String> fields) throws IOException {
-        Map<String, Object> header = new LinkedHashMap<>();
-        header.put("code", request.code);
-        header.put("flag", 0);
-        header.put("language", "OTHER");
-        header.put("opaque", ++opaque);
-        header.put("version", 0);
-        header.put("extFields", fields);
+        JsonObject header =
+                JsonObject.of("code", request.code).with("flag", 0).with("language", "OTHER");
+        header.with("opaque", ++opaque).with("version", 0).with("extFields", fields);
         byte[] head = Json.write(header).getBytes(StandardCharsets.UTF_8);
         byte[] body = request.body.getBytes(StandardCharsets.UTF_8);
         ByteBuffer frame = ByteBuffer.allocate(8 + head.length + body.length);

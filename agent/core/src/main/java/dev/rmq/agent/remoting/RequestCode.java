@@ -44,7 +44,7 @@ public final class RequestCode {
     public static final int AUTH_DELETE_ACL = 3008;
     public static final int AUTH_LIST_ACL = 3010;
 
-    /** Not a RocketMQ request: {@code dev.rmq.retention} responds to it. */
+    /** Not a RocketMQ request: the agent's cleaner responds to it. */
     public static final int RETENTION = 29_001;
 
     /** Not a RocketMQ request: opens a new TCP connection and closes it. */

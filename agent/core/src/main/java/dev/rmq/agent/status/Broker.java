@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Response;
 
 import java.util.ArrayList;
@@ -92,65 +93,60 @@ final class Broker {
     }
 
     private static Map<String, Object> readConfig(Response response) {
-        Fields kept = new Fields();
+        JsonObject kept = new JsonObject();
         for (String key : CONFIG_KEYS.split(" ")) {
             kept.with(key, response.property(key));
         }
-        if (kept.members.isEmpty()) {
+        if (kept.isEmpty()) {
             throw new IllegalArgumentException("not a broker configuration");
         }
-        return kept.members;
+        return kept;
     }
 
     private Map<String, Object> askStats() {
         return servers.ask(
                 new Call(address, Query.GET_BROKER_RUNTIME_INFO),
                 response -> {
-                    Json table = Fields.required(response.json().get("table"));
-                    Fields kept = new Fields();
+                    Json table = response.json().get("table").required();
+                    JsonObject kept = new JsonObject();
                     for (String key : STATS_KEYS.split(" ")) {
                         kept.with(key, table.get(key).text(null));
                     }
-                    return kept.members;
+                    return kept;
                 });
     }
 
     /** Returns the latest epoch, or null if the broker has not been in one yet. */
     private static Long readEpoch(Response response) {
         Long latest = null;
-        for (Json entry : Fields.required(response.json().get("epochList")).items()) {
-            latest = Fields.integer(entry.get("epoch"));
+        for (Json entry : response.json().get("epochList").required().items()) {
+            latest = entry.get("epoch").integer();
         }
         return latest;
     }
 
     private static Map<String, Object> readHa(Response response) {
         Json body = response.json();
-        boolean isMaster = Fields.required(body.get("master")).isTrue();
-        Fields status = new Fields().with("isMaster", isMaster);
+        boolean isMaster = body.get("master").required().isTrue();
+        JsonObject status = JsonObject.of("isMaster", isMaster);
         if (!isMaster) {
             Json client = body.get("haClientRuntimeInfo");
             return status.with("maxOffset", client.get("maxOffset"))
-                    .with("masterAddress", client.get("masterAddr"))
-                    .members;
+                    .with("masterAddress", client.get("masterAddr"));
         }
         List<Object> replicas = new ArrayList<>();
         for (Json replica : body.get("haConnectionInfo").items()) {
             replicas.add(
-                    new Fields()
-                            .with("address", replica.get("addr"))
+                    JsonObject.of("address", replica.get("addr"))
                             .with("offset", replica.get("slaveAckOffset"))
-                            .with("inSync", replica.get("inSync"))
-                            .members);
+                            .with("inSync", replica.get("inSync")));
         }
         return status.with("maxOffset", body.get("masterCommitLogMaxOffset"))
-                .with("replicas", replicas)
-                .members;
+                .with("replicas", replicas);
     }
 
     Map<String, Object> toJson() {
-        return new Fields()
-                .with("address", address)
+        return JsonObject.of("address", address)
                 .with("cluster", cluster)
                 .with("group", group)
                 .with("responded", servers.hasResponded(address))
@@ -160,7 +156,6 @@ final class Broker {
                 .with("ha", ha)
                 .with("epoch", epoch)
                 .with("hasConsumerStats", hasConsumerStats)
-                .with("queueComparison", queueComparison == null ? null : queueComparison.toJson())
-                .members;
+                .with("queueComparison", queueComparison == null ? null : queueComparison.toJson());
     }
 }

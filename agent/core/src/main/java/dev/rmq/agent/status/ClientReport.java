@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Response;
 
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ final class ClientReport {
     /** The response also contains the client's settings, which are not kept. */
     ClientReport(Response response) {
         Json body = response.json();
-        for (Json subscription : Fields.required(body.get("subscriptionSet")).items()) {
-            String topic = Fields.required(subscription.get("topic")).text("");
+        for (Json subscription : body.get("subscriptionSet").required().items()) {
+            String topic = subscription.get("topic").required().text("");
             if (!topic.startsWith("%RETRY%")) {
                 subscriptions.put(topic, subscription.get("subString").text("*"));
             }
@@ -33,7 +34,7 @@ final class ClientReport {
                             queue.get("brokerName").text("").intern(), name -> new TreeMap<>())
                     .computeIfAbsent(
                             queue.get("topic").text("").intern(), topic -> new ArrayList<>())
-                    .add(Fields.integer(queue.get("queueId")));
+                    .add(queue.get("queueId").integer());
         }
     }
 
@@ -43,11 +44,9 @@ final class ClientReport {
                 .forEach((topic, ids) -> {
                     for (long id : new TreeSet<>(ids)) {
                         queues.add(
-                                new Fields()
-                                        .with("topic", topic)
+                                JsonObject.of("topic", topic)
                                         .with("brokerGroup", brokerGroup)
-                                        .with("queue", id)
-                                        .members);
+                                        .with("queue", id));
                     }
                 });
         return queues;

@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Signer;
@@ -124,8 +125,7 @@ public final class Collector {
         servers.tasks.awaitAll();
         String head =
                 Json.write(
-                        new Fields()
-                                .with("rmqSnapshot", FORMAT_VERSION)
+                        JsonObject.of("rmqSnapshot", FORMAT_VERSION)
                                 .with("revision", REVISION)
                                 .with("time", time)
                                 .with("expectedGroups", settings.expectedGroups)
@@ -138,8 +138,7 @@ public final class Collector {
                                         brokers.values().stream()
                                                 .map(Broker::toJson)
                                                 .collect(Collectors.toList()))
-                                .with("consumerGroupCount", consumerGroups.count())
-                                .members);
+                                .with("consumerGroupCount", consumerGroups.count()));
         out.write(head.substring(0, head.length() - 1) + ",\"consumerGroups\":[");
         consumerGroups.write(out);
         out.write("],\"failures\":" + Json.write(servers.failures.toJson()) + "}\n");
@@ -166,41 +165,36 @@ public final class Collector {
             servers.failures.add(call, false, servers.timing.timeout);
         }
         proxies.put(
-                address,
-                new Fields().with("address", address).with("responded", call.isAnswered()).members);
+                address, JsonObject.of("address", address).with("responded", call.isAnswered()));
     }
 
     private void askNameServer(String address) {
         Call call = servers.sendBalanced(address, Query.GET_BROKER_CLUSTER_INFO);
         nameServers.put(
                 address,
-                new Fields()
-                        .with("address", address)
+                JsonObject.of("address", address)
                         .with("responded", call.isAnswered())
-                        .with("groups", servers.read(call, this::readGroups))
-                        .members);
+                        .with("groups", servers.read(call, this::readGroups)));
     }
 
     private List<Object> readGroups(Response response) {
         List<Object> groups = new ArrayList<>();
-        new TreeMap<>(Fields.required(response.json().get("brokerAddrTable")).members())
+        new TreeMap<>(response.json().get("brokerAddrTable").required().members())
                 .forEach((name, group) -> {
-                    String cluster = Fields.required(group.get("cluster")).text("");
+                    String cluster = group.get("cluster").required().text("");
                     if (settings.isOtherCluster(cluster)
                             && !settings.expectedGroups.containsKey(name)) {
                         return;
                     }
-                    Json addresses = Fields.required(group.get("brokerAddrs"));
+                    Json addresses = group.get("brokerAddrs").required();
                     addresses
                             .members()
                             .forEach((id, address) ->
                                     addBroker(address.text(""), cluster, name, id.equals("0")));
                     groups.add(
-                            new Fields()
-                                    .with("cluster", cluster)
+                            JsonObject.of("cluster", cluster)
                                     .with("name", name)
-                                    .with("brokers", addresses)
-                                    .members);
+                                    .with("brokers", addresses));
                 });
         return groups;
     }

@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -58,7 +59,7 @@ final class ConsumerGroups {
                 Comparator.comparing(
                         view -> view.lag, Comparator.nullsLast(Comparator.<Long>naturalOrder())));
         all.forEach(view -> current.putIfAbsent(view.master.group, view));
-        Fields group = new Fields().with("name", name);
+        JsonObject group = JsonObject.of("name", name);
         List<LaggingQueue> queues = new ArrayList<>();
         List<Object> clients = new ArrayList<>();
         Long lag = null;
@@ -87,11 +88,10 @@ final class ConsumerGroups {
                                 : LaggingQueue.select(queues, LaggingQueue.WORST_FIRST).stream()
                                         .map(LaggingQueue::toJson)
                                         .collect(Collectors.toList()))
-                .with("clients", areClientsKnown || !clients.isEmpty() ? clients : null)
-                .members;
+                .with("clients", areClientsKnown || !clients.isEmpty() ? clients : null);
     }
 
-    private static void addFailuresAndFlow(Fields group, Iterable<GroupView> views) {
+    private static void addFailuresAndFlow(JsonObject group, Iterable<GroupView> views) {
         Totals flow = new Totals();
         long deadLetters = 0;
         long newest = 0;
@@ -109,9 +109,8 @@ final class ConsumerGroups {
     }
 
     private Map<String, Object> toJson(GroupView view, String[] connection) {
-        Fields client =
-                new Fields()
-                        .with("id", connection[0])
+        JsonObject client =
+                JsonObject.of("id", connection[0])
                         .with("address", connection[1])
                         .with("brokerGroup", view.master.group)
                         .with("language", connection[2])
@@ -121,6 +120,6 @@ final class ConsumerGroups {
             client.with("subscriptions", report.subscriptions)
                     .with("queues", report.queuesOn(view.master.group));
         }
-        return client.members;
+        return client;
     }
 }

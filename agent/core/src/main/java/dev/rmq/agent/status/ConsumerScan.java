@@ -139,8 +139,8 @@ final class ConsumerScan {
     }
 
     private static GroupView readTimeSpans(GroupView view, String topic, Response response) {
-        for (Json span : Fields.required(response.json().get("consumeTimeSpanSet")).items()) {
-            long id = Fields.integer(span.get("messageQueue").get("queueId"));
+        for (Json span : response.json().get("consumeTimeSpanSet").required().items()) {
+            long id = span.get("messageQueue").get("queueId").integer();
             for (LaggingQueue queue : view.queues) {
                 if (queue.id == id && queue.topic.equals(topic)) {
                     queue.readTimeSpan(span, response.wallClock);
@@ -244,7 +244,7 @@ final class ConsumerScan {
                         .with("topic", queue.get("topic").text(""))
                         .with("queueId", queue.get("queueId").number(0))
                         .with("timestamp", System.currentTimeMillis() - OVERDUE_MS);
-        return servers.ask(call, response -> Fields.integer(response.fields.get("offset")));
+        return servers.ask(call, response -> response.fields.get("offset").integer());
     }
 
     private static boolean looksStalled(GroupView view, long millis) {

@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Response;
 
 import java.util.ArrayList;
@@ -88,18 +89,17 @@ final class Controllers {
         return peers;
     }
 
-    private Fields readSyncState(Broker broker, Response response) {
+    private JsonObject readSyncState(Broker broker, Response response) {
         Json group = response.json().get("replicasInfoTable").get(broker.group);
-        Set<String> inSync = addresses(Fields.required(group.get("inSyncReplicas")));
+        Set<String> inSync = addresses(group.get("inSyncReplicas").required());
         Set<String> outOfSync = addresses(group.get("notInSyncReplicas"));
         // A broker that registered twice, for example with a new disk, is also listed by its old
         // ID.
         outOfSync.removeAll(inSync);
         String master = group.get("masterAddress").text("");
-        long epoch = Fields.integer(group.get("masterEpoch"));
-        Fields state =
-                new Fields()
-                        .with("group", broker.group)
+        long epoch = group.get("masterEpoch").integer();
+        JsonObject state =
+                JsonObject.of("group", broker.group)
                         .with(
                                 "master",
                                 master.isEmpty() || group.get("masterBrokerId").number(0) < 0
@@ -112,7 +112,7 @@ final class Controllers {
             // A deposed leader can still respond, with an older epoch.
             syncStates.merge(
                     broker.group,
-                    state.members,
+                    state,
                     (known, next) -> (Long) known.get("masterEpoch") > epoch ? known : next);
         }
         inSync.forEach(address -> onReplica.accept(broker, address));
@@ -124,13 +124,8 @@ final class Controllers {
         Set<String> addresses = new TreeSet<>();
         for (Json replica : replicas.items()) {
             // RocketMQ 5.0 and 5.1.0 use the shorter name.
-            addresses.add(
-                    Fields.required(
-                                    replica.get(
-                                            replica.get("address").isPresent()
-                                                    ? "address"
-                                                    : "brokerAddress"))
-                            .text(""));
+            String key = replica.get("address").isPresent() ? "address" : "brokerAddress";
+            addresses.add(replica.get(key).required().text(""));
         }
         return addresses;
     }
@@ -150,8 +145,8 @@ final class Controllers {
         List<Object> controllers = new ArrayList<>();
         for (String address : addresses) {
             Call call = metadata.get(address).join();
-            Fields controller =
-                    new Fields().with("address", address).with("responded", call.isAnswered());
+            JsonObject controller =
+                    JsonObject.of("address", address).with("responded", call.isAnswered());
             servers.read(
                     call,
                     response -> {
@@ -161,7 +156,7 @@ final class Controllers {
                                 .with("isLeader", isLeader(response.fields))
                                 .with("peers", peers(response.fields));
                     });
-            controllers.add(controller.members);
+            controllers.add(controller);
         }
         return controllers;
     }

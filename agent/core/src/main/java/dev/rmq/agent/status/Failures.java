@@ -1,5 +1,6 @@
 package dev.rmq.agent.status;
 
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Response.Outcome;
 
@@ -19,7 +20,7 @@ final class Failures {
     private static final int REQUEST_CODE_NOT_SUPPORTED = 3;
     private static final int NO_PERMISSION = 16;
 
-    private final Map<String, List<Fields>> entries = new TreeMap<>();
+    private final Map<String, List<JsonObject>> entries = new TreeMap<>();
     private final Map<String, Integer> counts = new HashMap<>();
     private final Settings settings;
 
@@ -89,11 +90,10 @@ final class Failures {
 
     synchronized void add(Call call, String kind, String detail) {
         String key = call.address + " " + call.query + " " + kind;
-        List<Fields> alike = entries.computeIfAbsent(key, absent -> new ArrayList<>());
+        List<JsonObject> alike = entries.computeIfAbsent(key, absent -> new ArrayList<>());
         int excess = counts.merge(key, 1, Integer::sum) - MAX_ALIKE;
-        Fields entry =
-                new Fields()
-                        .with("address", call.address)
+        JsonObject entry =
+                JsonObject.of("address", call.address)
                         .with("request", call.query.name())
                         .with("kind", kind);
         if (excess > 1) {
@@ -108,7 +108,7 @@ final class Failures {
 
     synchronized List<Object> toJson() {
         List<Object> all = new ArrayList<>();
-        entries.values().forEach(alike -> alike.forEach(entry -> all.add(entry.members)));
+        entries.values().forEach(alike -> alike.forEach(entry -> all.add(entry)));
         return all;
     }
 }

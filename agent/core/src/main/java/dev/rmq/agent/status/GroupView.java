@@ -75,11 +75,8 @@ final class GroupView {
     Long readDeadLetters(Response response) {
         long count = 0;
         if (response.isSuccess()) {
-            for (Json queue :
-                    Fields.required(response.json().get("offsetTable")).members().values()) {
-                count +=
-                        Fields.integer(queue.get("maxOffset"))
-                                - Fields.integer(queue.get("minOffset"));
+            for (Json queue : response.json().get("offsetTable").required().members().values()) {
+                count += queue.get("maxOffset").integer() - queue.get("minOffset").integer();
                 newestDeadLetter =
                         Math.max(newestDeadLetter, queue.get("lastUpdateTimestamp").number(0));
             }
@@ -102,10 +99,10 @@ final class GroupView {
             return found;
         }
         Json body = response.json();
-        for (Json connection : Fields.required(body.get("connectionSet")).items()) {
+        for (Json connection : body.get("connectionSet").required().items()) {
             found.add(
                     new String[] {
-                        Fields.required(connection.get("clientId")).text("").intern(),
+                        connection.get("clientId").required().text("").intern(),
                         connection.get("clientAddr").text("").intern(),
                         connection.get("language").text("").intern()
                     });

@@ -1,6 +1,7 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,10 +39,10 @@ final class LaggingQueue {
 
     LaggingQueue(String brokerGroup, Json queue, Json offsets) {
         this.brokerGroup = brokerGroup;
-        topic = Fields.required(queue.get("topic")).text("").intern();
-        id = Fields.integer(queue.get("queueId"));
-        consumerOffset = Fields.integer(offsets.get("consumerOffset"));
-        lag = Fields.integer(offsets.get("brokerOffset")) - consumerOffset;
+        topic = queue.get("topic").required().text("").intern();
+        id = queue.get("queueId").integer();
+        consumerOffset = offsets.get("consumerOffset").integer();
+        lag = offsets.get("brokerOffset").integer() - consumerOffset;
         lastConsumed = offsets.get("lastTimestamp").number(0);
     }
 
@@ -73,15 +74,13 @@ final class LaggingQueue {
     }
 
     Map<String, Object> toJson() {
-        return new Fields()
-                .with("topic", topic)
+        return JsonObject.of("topic", topic)
                 .with("brokerGroup", brokerGroup)
                 .with("queue", id)
                 .with("lag", lag)
                 .with("oldestUnconsumed", oldestUnconsumed)
                 .with("lastConsumed", lastConsumed > 0 ? lastConsumed : null)
                 .with("hasProgressed", hasProgressed)
-                .with("hasExpired", hasExpired)
-                .members;
+                .with("hasExpired", hasExpired);
     }
 }

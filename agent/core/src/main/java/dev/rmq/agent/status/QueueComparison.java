@@ -1,5 +1,7 @@
 package dev.rmq.agent.status;
 
+import dev.rmq.agent.json.JsonObject;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,12 +29,10 @@ final class QueueComparison {
             return;
         }
         queues.add(
-                new Fields()
-                        .with("topic", topic)
+                JsonObject.of("topic", topic)
                         .with("queue", id)
                         .with("nextOffsets", next)
-                        .with("diverged", diverged)
-                        .members);
+                        .with("diverged", diverged));
     }
 
     synchronized boolean isFull() {
@@ -48,6 +48,6 @@ final class QueueComparison {
     }
 
     synchronized Map<String, Object> toJson() {
-        return new Fields().with("compared", compared).with("queues", queues).members;
+        return JsonObject.of("compared", compared).with("queues", queues);
     }
 }

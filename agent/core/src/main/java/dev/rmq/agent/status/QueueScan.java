@@ -38,8 +38,8 @@ final class QueueScan {
 
         Range(Broker broker, Json stats) {
             this.broker = broker;
-            min = Fields.integer(stats.get("minOffset"));
-            next = Fields.integer(stats.get("maxOffset"));
+            min = stats.get("minOffset").integer();
+            next = stats.get("maxOffset").integer();
         }
     }
 
@@ -191,7 +191,7 @@ final class QueueScan {
                                 "offsetTable",
                                 (queue, stats) ->
                                         ranges.put(
-                                                Fields.integer(Json.parse(queue).get("queueId")),
+                                                Json.parse(queue).get("queueId").integer(),
                                                 new Range(broker, stats)));
                     }
                     return ranges;
@@ -214,7 +214,7 @@ final class QueueScan {
             return NO_ENTRY;
         }
         List<Json> entries = response.json().get("queueData").items();
-        return entries.isEmpty() ? NO_ENTRY : Fields.integer(entries.get(0).get("physicOffset"));
+        return entries.isEmpty() ? NO_ENTRY : entries.get(0).get("physicOffset").integer();
     }
 
     private static Call call(Broker broker, Query query) {

@@ -21,7 +21,7 @@ final class Settings {
         "RMQ_NAMESRV", "NAMESRV_ADDR", "ROCKETMQ_CONFIG_NAMESRVADDR", "ROCKETMQ_CONFIG_NAMESRVADDRS"
     };
 
-    final Set<String> nameServers = new LinkedHashSet<>();
+    final Set<String> nameServers;
     final boolean usesTls;
 
     /** The access key and the secret key, or empty. */
@@ -40,11 +40,7 @@ final class Settings {
     Settings(Map<String, String> environment, Path root) {
         this.environment = environment;
         this.root = root;
-        for (String address : findNameServers().split("[\\s;,]+")) {
-            if (!address.isEmpty()) {
-                nameServers.add(address.matches(".*:\\d+") ? address : address + ":9876");
-            }
-        }
+        nameServers = addresses(findNameServers(), 9876);
         usesTls = findTls();
         credentials = findCredentials();
         hasValidGroups = readExpectedGroups();
@@ -58,26 +54,27 @@ final class Settings {
 
     /** Returns the remoting addresses of the proxies, or of their Service. */
     Set<String> proxies() {
-        String list = variable("RMQ_PROXIES");
-        if (list.isEmpty() && variable("RMQ_NAMESRV").isEmpty()) {
-            list = variable("RMQ_TOOLBOX_PROXIES");
-        }
+        return addresses(ownOrToolbox("PROXIES"), 8080);
+    }
+
+    /** The toolbox's lists do not describe the cluster behind other name servers. */
+    private String ownOrToolbox(String name) {
+        boolean isOwn = !variable("RMQ_" + name).isEmpty() || !variable("RMQ_NAMESRV").isEmpty();
+        return variable((isOwn ? "RMQ_" : "RMQ_TOOLBOX_") + name);
+    }
+
+    private static Set<String> addresses(String list, int port) {
         Set<String> addresses = new LinkedHashSet<>();
         for (String address : list.split("[\\s;,]+")) {
             if (!address.isEmpty()) {
-                addresses.add(address.matches(".*:\\d+") ? address : address + ":8080");
+                addresses.add(address.matches(".*:\\d+") ? address : address + ":" + port);
             }
         }
         return addresses;
     }
 
     private boolean readExpectedGroups() {
-        String list = variable("RMQ_BROKER_GROUPS");
-        // The toolbox's list does not describe the cluster behind other name servers.
-        if (list.isEmpty() && variable("RMQ_NAMESRV").isEmpty()) {
-            list = variable("RMQ_TOOLBOX_BROKER_GROUPS");
-        }
-        for (String entry : list.split("[\\s;,]+")) {
+        for (String entry : ownOrToolbox("BROKER_GROUPS").split("[\\s;,]+")) {
             if (entry.matches("[^=]+=[1-9]\\d{0,3}")) {
                 String[] parts = entry.split("=");
                 expectedGroups.put(parts[0], Integer.valueOf(parts[1]));

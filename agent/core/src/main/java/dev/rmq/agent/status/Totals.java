@@ -1,5 +1,7 @@
 package dev.rmq.agent.status;
 
+import dev.rmq.agent.json.JsonObject;
+
 /** The sums of a consumer group's offsets on one master, or their change between two samples. */
 final class Totals {
     long produced;
@@ -22,10 +24,8 @@ final class Totals {
     }
 
     Object toJson() {
-        return new Fields()
-                .with("produced", produced)
+        return JsonObject.of("produced", produced)
                 .with("retried", retried)
-                .with("consumed", consumed)
-                .members;
+                .with("consumed", consumed);
     }
 }

@@ -1,14 +1,13 @@
 package dev.rmq.agent.tools;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -47,21 +46,22 @@ final class AclRule {
         this.sourceIps = sourceIps;
     }
 
+    AclRule(String policy, String resource, boolean isDeny, String... actions) {
+        this(policy, resource, Arrays.asList(actions), isDeny, Collections.emptyList());
+    }
+
     /** Returns the entry that brokers store for a user without a rule for {@code *}. */
     static AclRule denyAll(String resource) {
-        return new AclRule(
-                DEFAULT, resource, Collections.singleton("All"), true, Collections.emptyList());
+        return new AclRule(DEFAULT, resource, true, "All");
     }
 
     /** Returns an entry that overrides shorter prefixes. A monitor still gets statistics. */
     static AclRule denyMessages(String resource) {
-        return new AclRule(
-                CUSTOM, resource, Arrays.asList("Pub", "Sub"), true, Collections.emptyList());
+        return new AclRule(CUSTOM, resource, true, "Pub", "Sub");
     }
 
     private static AclRule mark(String resource) {
-        return new AclRule(
-                CUSTOM, resource, Collections.singleton("All"), true, Collections.emptyList());
+        return new AclRule(CUSTOM, resource, true, "All");
     }
 
     boolean isIn(List<AclRule> rules) {
@@ -101,26 +101,18 @@ final class AclRule {
                     entries.add(rule.toEntry());
                 }
             }
-            Map<String, Object> policy = new LinkedHashMap<>();
-            policy.put("policyType", type);
-            policy.put("entries", entries);
             if (!entries.isEmpty()) {
-                policies.add(policy);
+                policies.add(JsonObject.of("policyType", type).with("entries", entries));
             }
         }
-        Map<String, Object> acl = new LinkedHashMap<>();
-        acl.put("subject", subject);
-        acl.put("policies", policies);
-        return Json.write(acl);
+        return Json.write(JsonObject.of("subject", subject).with("policies", policies));
     }
 
-    private Map<String, Object> toEntry() {
-        Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("resource", resource);
-        entry.put("actions", actions);
-        entry.put("sourceIps", sourceIps);
-        entry.put("decision", isDeny ? "Deny" : "Allow");
-        return entry;
+    private JsonObject toEntry() {
+        return JsonObject.of("resource", resource)
+                .with("actions", actions)
+                .with("sourceIps", sourceIps)
+                .with("decision", isDeny ? "Deny" : "Allow");
     }
 
     /** A request updates or deletes the first entry with this key. */

@@ -36,25 +36,17 @@ final class Backlog {
     Backlog(Context context, String address) {
         this.context = context;
         this.address = address;
+        attempt(lines, "consumer lag", this::addConsumerLag);
+        attempt(lines, "delayed messages", () -> addCount(delayed(), "delayed"));
+        attempt(lines, "transactional messages", () -> addCount(transactional(), "transactional"));
+        attempt(deadLetters, "dead letters", this::addDeadLetters);
+    }
+
+    private static void attempt(List<String> report, String subject, Runnable count) {
         try {
-            addConsumerLag();
+            count.run();
         } catch (Failure failure) {
-            lines.add("consumer lag unknown: " + failure.getMessage());
-        }
-        try {
-            addCount(delayed(), "delayed");
-        } catch (Failure failure) {
-            lines.add("delayed messages unknown: " + failure.getMessage());
-        }
-        try {
-            addCount(transactional(), "transactional");
-        } catch (Failure failure) {
-            lines.add("transactional messages unknown: " + failure.getMessage());
-        }
-        try {
-            addDeadLetters();
-        } catch (Failure failure) {
-            deadLetters.add("dead letters unknown: " + failure.getMessage());
+            report.add(subject + " unknown: " + failure.getMessage());
         }
     }
 

@@ -204,18 +204,15 @@ final class BrokerGroups {
                             new Request(RequestCode.WIPE_WRITE_PERM_OF_BROKER)
                                     .with("brokerName", group));
                 } catch (Failure failure) {
-                    context.err.println(
-                            "Some sends to "
-                                    + group
-                                    + " may fail: name server "
-                                    + failure.getMessage());
+                    context.err.printf(
+                            "Some sends to %s may fail: name server %s%n",
+                            group, failure.getMessage());
                 }
             }
         }
-        context.out.println(
-                "Waiting "
-                        + ROUTE_REFRESH_SECONDS
-                        + " s for producers to switch to other broker groups.");
+        context.out.printf(
+                "Waiting %s s for producers to switch to other broker groups.%n",
+                ROUTE_REFRESH_SECONDS);
         context.sleep(ROUTE_REFRESH_SECONDS);
         return setPermission(READ);
     }
@@ -277,12 +274,9 @@ final class BrokerGroups {
                 try {
                     context.call(address, update);
                 } catch (Failure failure) {
-                    context.err.println(
-                            "Cannot update "
-                                    + group
-                                    + ": "
-                                    + failure.getMessage()
-                                    + ". Run the command again.");
+                    context.err.printf(
+                            "Cannot update %s: %s. Run the command again.%n",
+                            group, failure.getMessage());
                     isUpdated = false;
                     exitCode = Tools.FAILURE;
                 }

@@ -1,7 +1,5 @@
 package dev.rmq.agent.tools;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rmq.agent.DurableFiles;
 
 import java.io.IOException;
@@ -49,12 +47,12 @@ final class BrokerStore {
 
     /** Returns the record under which this store joined its group, or an empty string. */
     String marker() throws IOException {
-        return read(marker).trim();
+        return DurableFiles.readText(marker).trim();
     }
 
     /** Returns the ID that the controllers assigned, or an empty string. */
     String brokerId() throws IOException {
-        String text = read(identity).trim();
+        String text = DurableFiles.readText(identity).trim();
         return text.substring(text.lastIndexOf('#') + 1);
     }
 
@@ -69,7 +67,10 @@ final class BrokerStore {
 
     /** Returns true if no broker has joined a group with this store. */
     boolean isNew() throws IOException {
-        return !hasAppliedForId() && read(epochs).isEmpty() && !hasMessages() && !end().isDamaged;
+        return !hasAppliedForId()
+                && DurableFiles.readText(epochs).isEmpty()
+                && !hasMessages()
+                && !end().isDamaged;
     }
 
     CommitLogEnd end() throws IOException {
@@ -84,7 +85,7 @@ final class BrokerStore {
         if (!hasMessages()) {
             return end().isDamaged ? "unknown, because the log is damaged" : "no messages";
         }
-        Matcher epoch = LAST_EPOCH.matcher(read(epochs));
+        Matcher epoch = LAST_EPOCH.matcher(DurableFiles.readText(epochs));
         String rebuild = marker().split("@")[0];
         return String.format(
                 "last epoch %s, log length %s, newest message %s%s%s",
@@ -112,7 +113,7 @@ final class BrokerStore {
         }
 
         keepCopy(epochs, copies);
-        DurableFiles.write(epochs, FIRST_EPOCH.getBytes(UTF_8));
+        DurableFiles.write(epochs, FIRST_EPOCH);
 
         remove(pendingIdentity, copies);
         remove(identity, copies);
@@ -121,7 +122,7 @@ final class BrokerStore {
     }
 
     void mark(String record) throws IOException {
-        DurableFiles.write(marker, (record + "\n").getBytes(UTF_8));
+        DurableFiles.write(marker, record + "\n");
     }
 
     private static void remove(Path file, Path copies) throws IOException {
@@ -145,9 +146,5 @@ final class BrokerStore {
             copy = copies.resolve(file.getFileName() + "." + number);
         }
         DurableFiles.write(copy, content);
-    }
-
-    private static String read(Path file) throws IOException {
-        return new String(DurableFiles.read(file), UTF_8);
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,13 +76,8 @@ final class DeclaredUsers {
                 throw malformed(file);
             }
             boolean isDefault = parts[0].endsWith(":*") && !parts[1].equals("List");
-            AclRule rule =
-                    new AclRule(
-                            isDefault ? AclRule.DEFAULT : AclRule.CUSTOM,
-                            parts[0],
-                            Arrays.asList(parts[1].split(",")),
-                            false,
-                            Collections.emptyList());
+            String policy = isDefault ? AclRule.DEFAULT : AclRule.CUSTOM;
+            AclRule rule = new AclRule(policy, parts[0], false, parts[1].split(","));
             if (parts[1].equals(AclRule.DENY)) {
                 rule = AclRule.denyMessages(parts[0]);
             }

@@ -8,6 +8,10 @@ final class Failure extends RuntimeException {
         super(message);
     }
 
+    Failure(String format, Object... arguments) {
+        this(String.format(format, arguments));
+    }
+
     static Failure malformed(String address) {
         return new Failure(address + " sent a malformed response");
     }

@@ -1,7 +1,8 @@
 package dev.rmq.agent.tools;
 
+import dev.rmq.agent.Pod;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class Join {
         String namespace;
         Set<String> conflicts;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.conf")) {
-            Properties self = load(directory.resolve(context.variable("POD_NAME") + ".conf"));
+            Properties self = Pod.read(directory.resolve(context.variable("POD_NAME") + ".conf"));
             name = self.getProperty("brokerName", "");
             namespace = namespaceOf(self.getProperty("brokerIP2", ""));
             Registry joined = new Registry(context, servers, "");
@@ -36,7 +37,7 @@ final class Join {
             }
             conflicts = joined.addresses(name);
             for (Path file : files) {
-                Properties config = load(file);
+                Properties config = Pod.read(file);
                 conflicts.remove(
                         config.getProperty("brokerIP1") + ":" + config.getProperty("listenPort"));
             }
@@ -75,13 +76,5 @@ final class Join {
     private static String namespaceOf(String address) {
         String[] labels = address.split("\\.");
         return labels.length > 3 && labels[3].equals("svc") ? labels[2] : "";
-    }
-
-    private static Properties load(Path file) throws IOException {
-        Properties config = new Properties();
-        try (InputStream input = Files.newInputStream(file)) {
-            config.load(input);
-        }
-        return config;
     }
 }

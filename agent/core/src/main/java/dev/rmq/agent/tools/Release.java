@@ -61,13 +61,12 @@ final class Release {
         }
         if (!isKnown) {
             throw new Failure(
-                    String.format(
-                            topic.equals(TRANSACTIONS)
-                                    ? "Producer group %s has no transaction that is an hour old."
-                                    : "Consumer group %s has no offset in topic %s."
-                                            + " `rmq status` lists the groups that hold messages.",
-                            group,
-                            topic));
+                    topic.equals(TRANSACTIONS)
+                            ? "Producer group %s has no transaction that is an hour old."
+                            : "Consumer group %s has no offset in topic %s. `rmq status` lists the"
+                                    + " groups that hold messages.",
+                    group,
+                    topic);
         }
         return Tools.SUCCESS;
     }
@@ -95,9 +94,7 @@ final class Release {
         while (!context.call(master, request()).json().get("isCopied").isTrue()) {
             if (context.seconds() > deadline) {
                 throw new Failure(
-                        "The replicas of "
-                                + master
-                                + " have not stored the release. Run this again.");
+                        "The replicas of %s have not stored the release. Run this again.", master);
             }
             context.sleep(1);
         }

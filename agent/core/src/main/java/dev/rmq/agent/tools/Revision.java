@@ -3,6 +3,7 @@ package dev.rmq.agent.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
 
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -48,10 +48,8 @@ final class Revision {
     }
 
     static Request write(long record) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("groupName", GROUP);
-        body.put("consumeEnable", false);
-        body.put(FIELD, record);
+        JsonObject body =
+                JsonObject.of("groupName", GROUP).with("consumeEnable", false).with(FIELD, record);
         return new Request(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Json.write(body));
     }
 

@@ -330,10 +330,8 @@ final class Topics {
         Request update = topicRequest(name, config, queues).with("perm", permission);
         List<String> differences = new ArrayList<>();
         if (currentQueues < queues) {
-            differences.add(
-                    "queues: "
-                            + queues
-                            + (config.isPresent() ? " (was " + currentQueues + ")" : ""));
+            String previous = config.isPresent() ? " (was " + currentQueues + ")" : "";
+            differences.add("queues: " + queues + previous);
         }
         // An existing topic without a type already accepts normal messages.
         boolean isWidened = type.equals("MIXED") && !currentType.equals(type);
@@ -345,11 +343,8 @@ final class Topics {
             differences.add("type: " + type);
         }
         if (!permission.equals(currentPermission)) {
-            differences.add(
-                    "allow: "
-                            + (permission.equals(READ_WRITE)
-                                    ? "pubSub"
-                                    : permission.equals("2") ? "pub" : "sub"));
+            String single = permission.equals("2") ? "pub" : "sub";
+            differences.add("allow: " + (permission.equals(READ_WRITE) ? "pubSub" : single));
         }
         if (!differences.isEmpty()) {
             apply(update, verb(config), "topic " + name, ", " + String.join(", ", differences));
@@ -358,19 +353,12 @@ final class Topics {
         if (currentQueues > queues) {
             warn(
                     name,
-                    currentQueues
-                            + " queues instead of "
-                            + queues
-                            + ": removing queues would strand their messages");
+                    currentQueues + " queues",
+                    queues,
+                    "removing queues would strand their messages");
         }
         if (!isWidened && !currentType.isEmpty() && !type.isEmpty() && !currentType.equals(type)) {
-            warn(
-                    name,
-                    "type "
-                            + currentType
-                            + " instead of "
-                            + type
-                            + ": changing it would break existing clients");
+            warn(name, "type " + currentType, type, "changing it would break existing clients");
         }
     }
 
@@ -414,9 +402,12 @@ final class Topics {
         }
     }
 
-    private void warn(String topic, String kept) {
+    private void warn(String topic, String kept, Object declared, String reason) {
         if (!isReplica) {
-            warnings.add(brokerGroup + ": topic " + topic + " keeps " + kept);
+            warnings.add(
+                    String.format(
+                            "%s: topic %s keeps %s instead of %s: %s",
+                            brokerGroup, topic, kept, declared, reason));
         }
     }
 }

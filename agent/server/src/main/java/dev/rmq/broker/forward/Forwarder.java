@@ -1,5 +1,6 @@
 package dev.rmq.broker.forward;
 
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.ha.Relay;
 
 import org.apache.rocketmq.remoting.RemotingClient;
@@ -136,7 +137,7 @@ final class Forwarder implements Relay {
             try {
                 prepare();
             } catch (RuntimeException | LinkageError e) {
-                System.out.println("rmq-agent: error while forwarding: " + e);
+                Pod.AGENT.log("error while forwarding: " + e);
             }
             while (!queue.isEmpty() && dispatch(queue.peek())) {
                 queue.remove();

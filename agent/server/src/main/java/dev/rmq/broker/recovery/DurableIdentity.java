@@ -3,8 +3,9 @@ package dev.rmq.broker.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
+import dev.rmq.install.RequestHook;
 
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -21,7 +22,7 @@ import java.util.Arrays;
  * <p>A broker that finds the file empty takes a new ID. If all brokers do so after a power loss,
  * the controllers wait for the old IDs for ever.
  */
-final class DurableIdentity implements RPCHook {
+final class DurableIdentity implements RequestHook {
     private final Path file;
     private final Path pending;
     private final Path backup;
@@ -37,11 +38,11 @@ final class DurableIdentity implements RPCHook {
             return;
         }
 
-        String current = new String(DurableFiles.read(file), UTF_8);
+        String current = DurableFiles.readText(file);
         byte[] saved = DurableFiles.read(backup);
         if (saved.length > current.length() && new String(saved, UTF_8).startsWith(current)) {
             DurableFiles.write(file, saved);
-            System.out.println("rmq-agent: restored " + file + " from its backup");
+            Pod.AGENT.log("restored " + file + " from its backup");
         }
     }
 
@@ -62,8 +63,4 @@ final class DurableIdentity implements RPCHook {
             throw new UncheckedIOException(e);
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 }

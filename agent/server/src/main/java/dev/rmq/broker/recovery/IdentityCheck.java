@@ -1,10 +1,9 @@
 package dev.rmq.broker.recovery;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
+import dev.rmq.install.RequestHook;
 
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -20,7 +19,7 @@ import java.util.UUID;
  * truncated to match an empty one. So the controllers keep a record of each creation or rebuild of
  * a group, and each store keeps the record under which it joined as its marker.
  */
-final class IdentityCheck implements RPCHook {
+final class IdentityCheck implements RequestHook {
     /** A rebuild's record starts with its id instead. */
     private static final String CREATED = "@";
 
@@ -78,10 +77,7 @@ final class IdentityCheck implements RPCHook {
 
         if (!reason.equals(reported)) {
             reported = reason;
-            System.out.println(
-                    "rmq-agent: not registering, because "
-                            + reason
-                            + ". See docs/guides/recover.md");
+            Pod.AGENT.log("not registering, because %s. See docs/guides/recover.md", reason);
         }
         throw new IllegalStateException(reason);
     }
@@ -96,20 +92,16 @@ final class IdentityCheck implements RPCHook {
             return "the survivor of a rebuild must become master first";
         }
 
-        String own = new String(DurableFiles.read(marker), UTF_8).trim();
+        String own = DurableFiles.readText(marker).trim();
         if (!own.equals(view.record)) {
             // A member has no marker if it joined without this check.
             if (!isNew && !(view.listsSelf && view.record.startsWith(own))) {
                 return "this store is not part of the group that the controllers know";
             }
-            DurableFiles.write(marker, (view.record + "\n").getBytes(UTF_8));
+            DurableFiles.write(marker, view.record + "\n");
         }
         return view.otherOwner == null
                 ? null
                 : "this store's broker ID belongs to " + view.otherOwner;
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 }

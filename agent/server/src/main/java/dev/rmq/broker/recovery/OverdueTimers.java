@@ -1,6 +1,7 @@
 package dev.rmq.broker.recovery;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.install.Since;
 
@@ -35,7 +36,7 @@ final class OverdueTimers {
         }
 
         long skippedUntil = timer.getCurrReadTimeMs();
-        System.out.println("rmq-agent: delivering the timer messages of a long stop");
+        Pod.AGENT.log("delivering the timer messages of a long stop");
         timer.getTimerCheckpoint().setLastReadTimeMs(stoppedAt);
         timer.syncLastReadTimeMs();
         // The wheel is a ring, so a new timer could overwrite a slot that is still to be read.

@@ -3,9 +3,11 @@ package dev.rmq.broker.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.EventLoop;
+import dev.rmq.agent.Pod;
+import dev.rmq.install.RequestHook;
 
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -27,7 +29,7 @@ import java.util.function.LongSupplier;
  * <p>A replica that flushed before it confirmed has every acknowledged message, so it does not wait
  * for a broker that stays down. A master can have replicated more than it flushed.
  */
-final class PowerLossCheck implements RPCHook {
+final class PowerLossCheck implements RequestHook {
     /** A broker that is gone for good must not stop its group for ever. */
     static final long MAX_WAIT_MS = TimeUnit.MINUTES.toMillis(5);
 
@@ -91,7 +93,7 @@ final class PowerLossCheck implements RPCHook {
                 read(Paths.get("/proc/sys/kernel/random/boot_id")),
                 broker.getMessageStore().isSyncDiskFlush(),
                 new GroupPeers(broker),
-                () -> System.nanoTime() / 1_000_000);
+                EventLoop::now);
     }
 
     /** An exception fails the registration, and RocketMQ repeats it. */
@@ -103,7 +105,8 @@ final class PowerLossCheck implements RPCHook {
         if (clock.getAsLong() >= nextCheckAt) {
             String found = findObstacle(controller);
             if (!found.isEmpty() && !found.equals(obstacle)) {
-                log("waiting, because this broker may have lost unflushed messages: " + found);
+                Pod.AGENT.log(
+                        "waiting, because this broker may have lost unflushed messages: " + found);
             }
             obstacle = found;
             nextCheckAt = clock.getAsLong() + RETRY_MS;
@@ -114,10 +117,6 @@ final class PowerLossCheck implements RPCHook {
         isVerified = true;
         save();
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 
     /** Returns why the broker must not register yet, or an empty string. */
     private String findObstacle(String controller) {
@@ -143,7 +142,7 @@ final class PowerLossCheck implements RPCHook {
             }
         }
         if (!unknown.isEmpty() && clock.getAsLong() - startedAt >= MAX_WAIT_MS) {
-            log("continuing, although messages may be lost: " + unknown);
+            Pod.AGENT.log("continuing, although messages may be lost: " + unknown);
             return "";
         }
         return unknown;
@@ -152,9 +151,9 @@ final class PowerLossCheck implements RPCHook {
     private void save() {
         String content = isVerified ? verifiedMarker : UNVERIFIED + (wasFlushed ? FLUSHED : "");
         try {
-            DurableFiles.write(marker, content.getBytes(UTF_8));
+            DurableFiles.write(marker, content);
         } catch (IOException e) {
-            log("cannot write " + marker + ": " + e);
+            Pod.AGENT.log("cannot write " + marker + ": " + e);
         }
     }
 
@@ -164,9 +163,5 @@ final class PowerLossCheck implements RPCHook {
         } catch (IOException e) {
             return "";
         }
-    }
-
-    private static void log(String line) {
-        System.out.println("rmq-agent: " + line);
     }
 }

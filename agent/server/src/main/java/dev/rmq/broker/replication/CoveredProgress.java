@@ -1,8 +1,7 @@
 package dev.rmq.broker.replication;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
 import dev.rmq.broker.Queues;
 
 import org.apache.rocketmq.broker.BrokerController;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Saves the latest progress that a replica's own log covers, and returns to it in a rebuild.
@@ -24,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
  * and timer messages. That progress stands for retries, commits and due messages that the replica
  * lacks. As the survivor, it would never write them again.
  */
-final class CoveredProgress implements Runnable {
-    private static final long POLL_NANOS = 1_000_000_000;
+final class CoveredProgress {
+    static final long POLL_MS = 1000;
     private static final int POLLS_PER_CAPTURE = 10;
 
     /** A single capture fails in many failovers. */
@@ -60,14 +58,6 @@ final class CoveredProgress implements Runnable {
         this.timers = timers;
         this.replica = replica;
         file = Paths.get(broker.getMessageStoreConfig().getStorePathRootDir(), "rmq-progress");
-    }
-
-    @Override
-    public void run() {
-        while (true) {
-            LockSupport.parkNanos(POLL_NANOS);
-            poll();
-        }
     }
 
     void poll() {
@@ -110,7 +100,7 @@ final class CoveredProgress implements Runnable {
         term++;
         try {
             if (Files.notExists(file)) {
-                write(file, capture());
+                DurableFiles.write(file, capture());
             }
         } catch (IOException | RuntimeException e) {
             reportFailure(e);
@@ -141,7 +131,7 @@ final class CoveredProgress implements Runnable {
     private synchronized void save(String progress, int capturedTerm) {
         try {
             if (capturedTerm == term) {
-                write(file, progress);
+                DurableFiles.write(file, progress);
             }
         } catch (IOException e) {
             reportFailure(e);
@@ -149,19 +139,15 @@ final class CoveredProgress implements Runnable {
     }
 
     private void reportFailure(Throwable cause) {
-        System.out.println("rmq-agent: cannot update " + file + ": " + cause);
-    }
-
-    private static void write(Path target, String progress) throws IOException {
-        DurableFiles.write(target, progress.getBytes(UTF_8));
+        Pod.AGENT.log("cannot update " + file + ": " + cause);
     }
 
     private void rewind() {
         String progress = capture();
         try {
-            write(Paths.get(file + "-before-" + System.currentTimeMillis()), progress);
+            DurableFiles.write(Paths.get(file + "-before-" + System.currentTimeMillis()), progress);
             if (Files.exists(file)) {
-                progress = new String(Files.readAllBytes(file), UTF_8);
+                progress = DurableFiles.readText(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -169,14 +155,14 @@ final class CoveredProgress implements Runnable {
 
         String[] parts = progress.split("\n", 3);
         if (parts.length < 3 || !isWholeObject(parts[2])) {
-            System.out.println("rmq-agent: " + file + " is damaged, so all messages are repeated");
+            Pod.AGENT.log(file + " is damaged, so all messages are repeated");
             parts = new String[] {timers.progress().replaceAll(" .*", " 0"), "{}", "{}"};
         }
         timers.rewind(parts[0]);
         int count = lowerOffsets(parts[1]);
         broker.getScheduleMessageService().decode(parts[2]);
         broker.getScheduleMessageService().persist();
-        System.out.println("rmq-agent: consumer offsets lowered after the rebuild: " + count);
+        Pod.AGENT.log("consumer offsets lowered after the rebuild: " + count);
     }
 
     private static boolean isWholeObject(String json) {

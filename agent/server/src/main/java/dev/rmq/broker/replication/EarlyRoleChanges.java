@@ -1,10 +1,10 @@
 package dev.rmq.broker.replication;
 
+import dev.rmq.install.RequestHook;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.AbortProcessException;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * reached a controller. RocketMQ would record the epoch, fail, and never take a role in that epoch.
  */
 @Since("5.1.4")
-final class EarlyRoleChanges implements RPCHook {
+final class EarlyRoleChanges implements RequestHook {
     private final Supplier<Long> brokerId;
 
     EarlyRoleChanges(Supplier<Long> brokerId) {
@@ -34,8 +34,4 @@ final class EarlyRoleChanges implements RPCHook {
             throw new AbortProcessException(ResponseCode.SYSTEM_BUSY, "The broker has no ID yet");
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 }

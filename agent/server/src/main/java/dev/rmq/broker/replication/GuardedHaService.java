@@ -1,5 +1,7 @@
 package dev.rmq.broker.replication;
 
+import dev.rmq.agent.Background;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.ha.Electable;
 import dev.rmq.install.Internals;
 import dev.rmq.ports.ReplicationPort;
@@ -65,9 +67,7 @@ final class GuardedHaService extends ReplicationPort.Elected implements Replicat
         progress = new CoveredProgress(broker, timers, master);
         metadata =
                 new MetadataGate(
-                        master,
-                        task -> new Thread(task, "rmq-metadata").start(),
-                        line -> System.out.println("rmq-agent: " + line));
+                        master, task -> new Thread(task, "rmq-metadata").start(), Pod.AGENT::log);
     }
 
     @Override
@@ -89,9 +89,7 @@ final class GuardedHaService extends ReplicationPort.Elected implements Replicat
                 .registerRPCHook(new ProposalCheck(electable, this::connected, unfencedMinimum));
         super.start();
 
-        Thread saver = new Thread(progress, "rmq-progress");
-        saver.setDaemon(true);
-        saver.start();
+        Background.repeat("rmq-progress", CoveredProgress.POLL_MS, progress::poll);
     }
 
     @Override
@@ -113,8 +111,7 @@ final class GuardedHaService extends ReplicationPort.Elected implements Replicat
      * would keep messages that the master has lost. An exit makes the controllers elect.
      */
     private static void exitForNewEpoch(int epoch) {
-        System.out.println(
-                "rmq-agent: restarting for a new election: epoch " + epoch + " has been used");
+        Pod.AGENT.log("restarting for a new election: epoch " + epoch + " has been used");
         // An orderly shutdown would wait for this thread.
         Runtime.getRuntime().halt(1);
     }

@@ -9,7 +9,6 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
 import org.apache.rocketmq.broker.slave.SlaveSynchronize;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.body.HARuntimeInfo;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -42,8 +41,12 @@ final class MetadataCopy implements MetadataGate.Copy, CoveredProgress.Replica {
     @Override
     public long masterEnd() throws Exception {
         HAClient client = broker.getMessageStore().getHaService().getHAClient();
-        String master = PromptHaClient.brokerAt(client, client.getHaMasterAddress());
-        return requireMaster(master).getMasterCommitLogMaxOffset();
+        String haAddress = client.getHaMasterAddress();
+        if (haAddress == null || haAddress.isEmpty()) {
+            throw new IOException("the master is changing");
+        }
+        return requireMaster(PromptHaClient.brokerAt(client, haAddress))
+                .getMasterCommitLogMaxOffset();
     }
 
     /** The address can be a former master's, which may itself have a new volume. */
@@ -116,7 +119,6 @@ final class MetadataCopy implements MetadataGate.Copy, CoveredProgress.Replica {
     }
 
     private byte[] read(String master, int code) throws Exception {
-        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
-        return Calls.read(broker.getBrokerOuterAPI(), master, request, TIMEOUT_MS);
+        return Calls.read(broker.getBrokerOuterAPI(), master, code, TIMEOUT_MS);
     }
 }

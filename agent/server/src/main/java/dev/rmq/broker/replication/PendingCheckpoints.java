@@ -1,10 +1,10 @@
 package dev.rmq.broker.replication;
 
+import dev.rmq.install.RequestHook;
 import dev.rmq.install.Threads;
 
 import org.apache.rocketmq.common.AbortProcessException;
 import org.apache.rocketmq.common.message.MessageExt;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>RocketMQ retries and logs each of them every 5 ms, and adds one for each POP response.
  */
-final class PendingCheckpoints implements PutMessageHook, RPCHook {
+final class PendingCheckpoints implements PutMessageHook, RequestHook {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Replication replication;
@@ -55,10 +55,6 @@ final class PendingCheckpoints implements PutMessageHook, RPCHook {
                     ResponseCode.SYSTEM_BUSY, "too many POP checkpoints wait for a replica");
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 
     private boolean isBlocked() {
         return replication.isMaster() && replication.lacksReplicas();

@@ -1,5 +1,6 @@
 package dev.rmq.broker.replication;
 
+import dev.rmq.agent.EventLoop;
 import dev.rmq.install.Installer;
 import dev.rmq.install.Internals;
 
@@ -67,7 +68,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
     /** Waits while connected, because the coordinator restarts a replica without a connection. */
     @Override
     public boolean connectMaster() throws IOException {
-        metadata.onDisconnected(now());
+        metadata.onDisconnected(EventLoop.now());
         reports.install(this);
         awaitsFirstData |= store.getMinPhyOffset() < 0;
         isNewStore |= awaitsFirstData;
@@ -77,7 +78,7 @@ final class PromptHaClient extends AutoSwitchHAClient {
             if (!super.connectMaster()) {
                 return false;
             }
-            connectedAt = Math.min(connectedAt, now());
+            connectedAt = Math.min(connectedAt, EventLoop.now());
             if (haAddress != null
                     && !haAddress.isEmpty()
                     && awaitMetadata(haAddress, connectedAt)) {
@@ -102,20 +103,24 @@ final class PromptHaClient extends AutoSwitchHAClient {
         }
         awaitsFirstData = false;
         String haAddress = getHaMasterAddress();
-        isNewStore = haAddress == null || haAddress.isEmpty() || !awaitMetadata(haAddress, now());
+        isNewStore =
+                haAddress == null
+                        || haAddress.isEmpty()
+                        || !awaitMetadata(haAddress, EventLoop.now());
         return !isNewStore;
     }
 
     /** Returns false if the connection must be replaced, which does not restart the wait. */
     private boolean awaitMetadata(String haAddress, long connectedAt) {
         // The master closes a connection that is silent for the whole interval.
-        long reconnectAt = now() + config.getHaHousekeepingInterval() / 2;
-        while (!metadata.isOpen(brokerAt(this, haAddress), isNewStore, connectedAt, now())) {
+        long reconnectAt = EventLoop.now() + config.getHaHousekeepingInterval() / 2;
+        while (!metadata.isOpen(
+                brokerAt(this, haAddress), isNewStore, connectedAt, EventLoop.now())) {
             waitForRunning(POLL_MS);
             // The coordinator clears the address for a moment to wake this thread.
             String wanted = getHaMasterAddress();
             boolean hasMoved = !haAddress.equals(wanted) && !"".equals(wanted);
-            if (isStopped() || hasMoved || now() > reconnectAt) {
+            if (isStopped() || hasMoved || EventLoop.now() > reconnectAt) {
                 return false;
             }
         }
@@ -127,10 +132,6 @@ final class PromptHaClient extends AutoSwitchHAClient {
         String advertised = client.getMasterAddress();
         return haAddress.substring(0, haAddress.lastIndexOf(':'))
                 + advertised.substring(advertised.lastIndexOf(':'));
-    }
-
-    private static long now() {
-        return System.nanoTime() / 1_000_000;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rmq.broker.replication;
 
-import dev.rmq.agent.remoting.Client;
+import dev.rmq.agent.Background;
+import dev.rmq.agent.Pod;
 import dev.rmq.broker.Calls;
 import dev.rmq.install.Since;
 
@@ -17,7 +18,6 @@ import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Copies the master's next offset of each queue whose messages all precede this replica's log.
@@ -26,13 +26,14 @@ import java.util.concurrent.locks.LockSupport;
  * Once elected, it would start such a queue at offset 0, below the offsets of its consumers.
  */
 @Since("5.1.4")
-final class QueueSeeds implements Runnable {
+final class QueueSeeds {
     private static final int TIMEOUT_MS = 10_000;
-    private static final long RETRY_NANOS = 3_000_000_000L;
+    private static final long RETRY_MS = 3000;
 
     private final BrokerController broker;
     private final DefaultMessageStore store;
     private final QueueOffsets offsets;
+    private boolean hasCopied;
 
     QueueSeeds(BrokerController broker) {
         this.broker = broker;
@@ -42,26 +43,14 @@ final class QueueSeeds implements Runnable {
 
     /** Without controllers, no election waits for the copy. It is made once after each start. */
     static void install(BrokerController broker) {
-        Client.daemon(new QueueSeeds(broker)).start();
+        Background.repeat("rmq-queue-seeds", RETRY_MS, new QueueSeeds(broker)::copyOnce);
     }
 
-    @Override
-    public void run() {
-        String lastFailure = "";
-        while (true) {
-            LockSupport.parkNanos(RETRY_NANOS);
-            String master = broker.getSlaveSynchronize().getMasterAddr();
-            try {
-                if (master != null && store.getMinPhyOffset() >= 0) {
-                    from(master);
-                    return;
-                }
-            } catch (Exception e) {
-                if (!e.toString().equals(lastFailure)) {
-                    System.out.println("rmq-agent: cannot copy the offsets of idle queues: " + e);
-                }
-                lastFailure = e.toString();
-            }
+    private void copyOnce() throws Exception {
+        String master = broker.getSlaveSynchronize().getMasterAddr();
+        if (!hasCopied && master != null && store.getMinPhyOffset() >= 0) {
+            from(master);
+            hasCopied = true;
         }
     }
 
@@ -91,7 +80,7 @@ final class QueueSeeds implements Runnable {
             }
         }
         if (count > 0) {
-            System.out.println("rmq-agent: copied the offsets of idle queues: " + count);
+            Pod.AGENT.log("copied the offsets of idle queues: " + count);
         }
     }
 

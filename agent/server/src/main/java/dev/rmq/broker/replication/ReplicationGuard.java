@@ -45,10 +45,7 @@ final class ReplicationGuard {
         }
         RemotingServer server = broker.getRemotingServer();
         ExecutorService adminExecutor = server.getDefaultProcessorPair().getObject2();
-        RetryProcessor retries =
-                new RetryProcessor(
-                        server.getProcessorPair(RequestCode.CONSUMER_SEND_MSG_BACK).getObject1(),
-                        service);
+
         PopBufferMergeService popBuffer =
                 broker.getPopMessageProcessor().getPopBufferMergeService();
         int maxCheckpoints = broker.getBrokerConfig().getPopCkMaxBufferSize();
@@ -60,10 +57,11 @@ final class ReplicationGuard {
         repair.dropUnconfirmedEntries();
         repair.markQueuesUnflushed();
 
+        RetryProcessor.install(broker, service);
         for (RemotingServer each : Arrays.asList(server, broker.getFastRemotingServer())) {
             each.registerProcessor(
                     RequestCode.GET_TIMER_CHECK_POINT, service.timers, adminExecutor);
-            retries.register(each);
+
             each.registerRPCHook(checkpoints);
         }
         broker.getBrokerOuterAPI().registerRPCHook(routes);

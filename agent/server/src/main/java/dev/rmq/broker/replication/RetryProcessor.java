@@ -1,11 +1,12 @@
 package dev.rmq.broker.replication;
 
 import dev.rmq.broker.Responses;
+import dev.rmq.install.RequestHook;
 
 import io.netty.channel.ChannelHandlerContext;
 
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.ThreadFactoryImpl;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * <p>RocketMQ confirms it at once, even on a fenced master. The consumer then commits its offset,
  * and a failover loses the message.
  */
-final class RetryProcessor implements NettyRequestProcessor, RPCHook {
+final class RetryProcessor implements NettyRequestProcessor, RequestHook {
     static final String THREAD_PREFIX = "rmq-retries-";
 
     /** Each thread reserves direct memory for a message of the maximum size. */
@@ -50,6 +51,15 @@ final class RetryProcessor implements NettyRequestProcessor, RPCHook {
         this.replication = replication;
     }
 
+    static void install(BrokerController broker, Replication replication) {
+        int code = RequestCode.CONSUMER_SEND_MSG_BACK;
+        RemotingServer first = broker.getRemotingServer();
+        RetryProcessor retries =
+                new RetryProcessor(first.getProcessorPair(code).getObject1(), replication);
+        retries.register(first);
+        retries.register(broker.getFastRemotingServer());
+    }
+
     void register(RemotingServer server) {
         server.registerRPCHook(this);
         server.registerProcessor(RequestCode.CONSUMER_SEND_MSG_BACK, this, executor);
@@ -62,10 +72,6 @@ final class RetryProcessor implements NettyRequestProcessor, RPCHook {
             request.markOnewayRPC();
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 
     /** RocketMQ would respond to a rejected request before it calls {@link #doBeforeRequest}. */
     @Override

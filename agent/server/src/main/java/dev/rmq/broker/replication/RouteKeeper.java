@@ -1,8 +1,9 @@
 package dev.rmq.broker.replication;
 
+import dev.rmq.install.RequestHook;
+
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.MixAll;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Its registration as a replica would leave the routes without a master. A Go producer that
  * fetches such a route fails every send for 30 s.
  */
-final class RouteKeeper implements RPCHook {
+final class RouteKeeper implements RequestHook {
     /** The waiting threads also send the heartbeats, which controllers expect within 10 s. */
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(6);
 
@@ -48,10 +49,6 @@ final class RouteKeeper implements RPCHook {
             awaitSuccessor();
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 
     private synchronized void awaitSuccessor() {
         long start = System.nanoTime();

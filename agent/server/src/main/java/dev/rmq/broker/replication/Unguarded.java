@@ -3,8 +3,6 @@ package dev.rmq.broker.replication;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.RemotingServer;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.config.BrokerRole;
 
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +18,7 @@ final class Unguarded implements Replication {
 
     static void install(BrokerController broker) {
         Replication replication = new Unguarded(broker);
-        RemotingServer server = broker.getRemotingServer();
-        RetryProcessor retries =
-                new RetryProcessor(
-                        server.getProcessorPair(RequestCode.CONSUMER_SEND_MSG_BACK).getObject1(),
-                        replication);
-        retries.register(server);
-        retries.register(broker.getFastRemotingServer());
+        RetryProcessor.install(broker, replication);
         // A later hook replaces the topic of a delayed message.
         broker.getMessageStore()
                 .getPutMessageHookList()

@@ -1,5 +1,6 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.EventLoop;
 import dev.rmq.install.Since;
 
 import io.opentelemetry.api.common.AttributeKey;
@@ -35,7 +36,7 @@ final class Gauges {
         meter.gaugeBuilder("rmq_cleaner_idle_seconds")
                 .setDescription("Time since the last decision about which files to delete")
                 .buildWithCallback(
-                        gauge -> gauge.record((Retention.now() - retention.succeededAt) / 1000));
+                        gauge -> gauge.record((EventLoop.now() - retention.succeededAt) / 1000));
         ofMaster(
                 "rmq_log_held_percent",
                 "Share of the room for messages that a backlog keeps; sends are rejected at 100",

@@ -1,5 +1,7 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.Pod;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,12 +83,11 @@ final class Groups {
         if (NAME.matcher(group).matches()
                 && rejected().size() < Report.MAX_ITEMS
                 && rejected.putIfAbsent(group, releases.now()) == null) {
-            Retention.log(
-                    String.format(
-                            "consumer group %1$s does not exist. Add `- name: %1$s` to `groups` in"
-                                    + " the values, or `- %1$s` to `transientGroups` if it needs no"
-                                    + " backlog",
-                            group));
+            Pod.AGENT.log(
+                    "consumer group %1$s does not exist. Add `- name: %1$s` to `groups` in"
+                            + " the values, or `- %1$s` to `transientGroups` if it needs no"
+                            + " backlog",
+                    group);
         }
     }
 
@@ -122,7 +123,7 @@ final class Groups {
             }
         }
         if (unused != null) {
-            Retention.log("removing the transient consumer group " + unused + ", which is unused");
+            Pod.AGENT.log("removing the transient consumer group " + unused + ", which is unused");
             broker.removeGroup(unused);
         }
     }

@@ -47,10 +47,8 @@ final class LogFiles implements Log {
     /** The queues and the index must still be able to grow. */
     private static final int TOP_PERCENT = 99;
 
-    private static final String FLUSH_QUEUE =
-            "store.queue.FileQueueLifeCycle#flush(1)|store.ConsumeQueue#flush(1)";
+    private static final String FLUSH_QUEUE = "store.queue.FileQueueLifeCycle#flush(1)";
     private static final String MESSAGE = "common.message.MessageExtBrokerInner#";
-    private static final String OLD_MESSAGE = "|store.MessageExtBrokerInner#";
 
     final PutMessageLock writeLock;
     final boolean hasEpochs;
@@ -75,14 +73,8 @@ final class LogFiles implements Log {
                                 BrokerRepairs.settings(broker).getProperty("enableControllerMode"));
         store = broker.getMessageStore();
         config = broker.getMessageStoreConfig();
-        flags =
-                Internals.call(
-                        store,
-                        "store.MessageStore#getRunningFlags(0)|store.DefaultMessageStore#getRunningFlags(0)");
-        log =
-                Internals.call(
-                        store,
-                        "store.MessageStore#getCommitLog(0)|store.DefaultMessageStore#getCommitLog(0)");
+        flags = Internals.call(store, "store.MessageStore#getRunningFlags(0)");
+        log = Internals.call(store, "store.MessageStore#getCommitLog(0)");
         writeLock = Internals.read(log, "store.CommitLog#putMessageLock");
         if (config.isEnableDLegerCommitLog()) {
             raftStore =
@@ -149,26 +141,19 @@ final class LogFiles implements Log {
         return new File(
                 mapped instanceof MmapFile
                         ? ((MmapFile) mapped).getFileName()
-                        : Internals.call(
-                                mapped,
-                                "store.logfile.MappedFile#getFileName(0)|store.MappedFile#getFileName(0)"));
+                        : Internals.call(mapped, "store.logfile.MappedFile#getFileName(0)"));
     }
 
     private static int size(Object mapped) {
         return mapped instanceof MmapFile
                 ? ((MmapFile) mapped).getFileSize()
-                : Internals.<Integer>call(
-                        mapped,
-                        "store.logfile.MappedFile#getFileSize(0)|store.MappedFile#getFileSize(0)");
+                : Internals.<Integer>call(mapped, "store.logfile.MappedFile#getFileSize(0)");
     }
 
     private static boolean destroy(Object mapped) {
         return mapped instanceof MmapFile
                 ? ((MmapFile) mapped).destroy(FORCE_MS)
-                : Internals.<Boolean>call(
-                        mapped,
-                        "store.logfile.MappedFile#destroy(1)|store.MappedFile#destroy(1)",
-                        FORCE_MS);
+                : Internals.<Boolean>call(mapped, "store.logfile.MappedFile#destroy(1)", FORCE_MS);
     }
 
     @Override
@@ -322,7 +307,7 @@ final class LogFiles implements Log {
     }
 
     void copy(MessageExt message, String topic, int queue) {
-        MessageExt copy = Internals.call(null, MESSAGE + "<init>(0)" + OLD_MESSAGE + "<init>(0)");
+        MessageExt copy = Internals.call(null, MESSAGE + "<init>(0)");
         copy.setTopic(topic);
         copy.setQueueId(queue);
         copy.setBody(message.getBody());
@@ -336,10 +321,7 @@ final class LogFiles implements Log {
         // again.
         copy.setWaitStoreMsgOK(false);
         String properties = MessageDecoder.messageProperties2String(message.getProperties());
-        Internals.call(
-                copy,
-                MESSAGE + "setPropertiesString(1)" + OLD_MESSAGE + "setPropertiesString(1)",
-                properties);
+        Internals.call(copy, MESSAGE + "setPropertiesString(1)", properties);
 
         allowWrites();
         PutMessageResult result = Internals.call(store, "store.MessageStore#putMessage(1)", copy);

@@ -1,6 +1,7 @@
 package dev.rmq.broker.retention;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
 
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
@@ -37,7 +38,7 @@ final class ObsoleteStore {
 
     /** Does not return, unless it fails. */
     void discard() throws IOException {
-        Retention.log("the master has deleted this replica's whole log; restarting with no store");
+        Pod.AGENT.log("the master has deleted this replica's whole log; restarting with no store");
         DurableFiles.write(marker, new byte[0]);
         for (String directory : config.getStorePathCommitLog().split(",")) {
             delete(new File(directory.trim()));

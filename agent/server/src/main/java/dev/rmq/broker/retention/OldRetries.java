@@ -1,5 +1,6 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.Background;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.broker.BrokerController;
@@ -38,7 +39,7 @@ public final class OldRetries {
     static void install(BrokerController controller) {
         BrokerConfig config = controller.getBrokerConfig();
         if (config.isEnableRetryTopicV2() && !config.isRetrieveMessageFromPopRetryTopicV1()) {
-            Retention.repeat("rmq-retries", ROUND_MS, new OldRetries(controller)::round);
+            Background.repeat("rmq-retries", ROUND_MS, new OldRetries(controller)::round);
         }
     }
 
@@ -49,9 +50,9 @@ public final class OldRetries {
         return owner != null ? owner.equals(group) : origin == null || origin.equals(topic);
     }
 
-    private Void round() throws IOException {
+    private void round() throws IOException {
         if (!isMaster()) {
-            return null;
+            return;
         }
         Set<String> orphans = new HashSet<>();
         for (String topic : log.queues.keySet()) {
@@ -74,7 +75,6 @@ public final class OldRetries {
                 }
             }
         }
-        return null;
     }
 
     /** A master can fail after a group's first retry is replicated, but before its topic is. */

@@ -44,9 +44,7 @@ public final class QueueGaps implements CommitLogDispatcher {
             Object files =
                     Internals.call(
                             store, "store.DefaultMessageStore#findConsumeQueue(2)", topic, queue);
-            Internals.call(
-                    files,
-                    "store.queue.FileQueueLifeCycle#destroy(0)|store.ConsumeQueue#destroy(0)");
+            Internals.call(files, "store.queue.FileQueueLifeCycle#destroy(0)");
         }
     }
 }

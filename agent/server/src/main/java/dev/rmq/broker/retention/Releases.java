@@ -1,10 +1,11 @@
 package dev.rmq.broker.retention;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,16 +106,11 @@ final class Releases {
 
     /** Logs the end of a hold, keeps it for {@code rmq status}, and returns it. */
     synchronized Json record(String group, String topic, long messages, String cause) {
-        Retention.log(
-                String.format(
-                        "released group %s from topic %s (cause: %s); messages given up: %d",
-                        group, topic, cause, messages));
-        Map<String, Object> event = new TreeMap<>();
-        event.put("time", now());
-        event.put("group", group);
-        event.put("topic", topic);
-        event.put("messages", messages);
-        event.put("cause", cause);
+        Pod.AGENT.log(
+                "released group %s from topic %s (cause: %s); messages given up: %d",
+                group, topic, cause, messages);
+        JsonObject event = JsonObject.of("time", now()).with("group", group).with("topic", topic);
+        event.with("messages", messages).with("cause", cause);
         events.add(Json.parse(Json.write(event)));
         if (events.size() > MAX_EVENTS) {
             events.remove(0);
@@ -148,11 +144,11 @@ final class Releases {
         String text = Json.write(state);
         if (!text.equals(saved)) {
             try {
-                DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+                DurableFiles.write(file, text);
                 saved = text;
             } catch (IOException e) {
                 // The disk may be full, and only a deletion can change that.
-                Retention.log("cannot write " + file + ": " + e);
+                Pod.AGENT.log("cannot write " + file + ": " + e);
             }
         }
         return text;

@@ -1,6 +1,9 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.EventLoop;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Tells the operator about the state: in the log, and in a key of the running config. */
 final class Report {
@@ -84,7 +88,7 @@ final class Report {
         Map<String, Object> state = new TreeMap<>();
         state.put(
                 "checkedAt",
-                System.currentTimeMillis() - (Retention.now() - retention.succeededAt));
+                System.currentTimeMillis() - (EventLoop.now() - retention.succeededAt));
         state.put("pod", Retention.POD);
         state.put("namespace", String.valueOf(System.getenv("POD_NAMESPACE")));
         state.put("failure", retention.failure);
@@ -105,15 +109,15 @@ final class Report {
             List<Object> rejected = new ArrayList<>();
             parts.groups
                     .rejected()
-                    .forEach((group, time) -> rejected.add(object("group", group, "time", time)));
+                    .forEach((group, time) ->
+                            rejected.add(JsonObject.of("group", group).with("time", time)));
             state.put("rejected", rejected);
             List<Object> stranded = new ArrayList<>();
             cleaner.strayCounts.forEach((key, count) ->
                     stranded.add(
-                            object(
-                                    "group", Readers.group(key),
-                                    "topic", Readers.topic(key),
-                                    "messages", count)));
+                            JsonObject.of("group", Readers.group(key))
+                                    .with("topic", Readers.topic(key))
+                                    .with("messages", count)));
             state.put("stranded", stranded.subList(0, Math.min(MAX_ITEMS, stranded.size())));
         }
         // Clients parse the config as a properties file, in which a backslash is an escape.
@@ -123,7 +127,7 @@ final class Report {
     private void logChanges(String rejection) {
         if (wasRejecting == rejection.isEmpty()) {
             wasRejecting = !wasRejecting;
-            Retention.log(
+            Pod.AGENT.log(
                     wasRejecting
                             ? "rejecting new messages: " + rejection
                             : "accepting new messages again");
@@ -132,23 +136,21 @@ final class Report {
         slowed = parts.admission.pacer.slowedGroups();
         for (String group : slowed) {
             if (!previous.contains(group)) {
-                Retention.log("warning: slowing the retries of consumer group " + group + ".");
+                Pod.AGENT.log("warning: slowing the retries of consumer group " + group + ".");
             }
         }
 
         Hold oldest = oldest();
         long percent = oldest == null ? 0 : Math.min(100, percent(oldest, retention.disk));
-        if (percent < WARNING_PERCENT - 10 || Retention.now() - warnedAt > WARNING_MS) {
+        if (percent < WARNING_PERCENT - 10 || EventLoop.now() - warnedAt > WARNING_MS) {
             warnedTenths = 0;
         }
         if (percent >= WARNING_PERCENT && percent / 10 > warnedTenths) {
             warnedTenths = percent / 10;
-            warnedAt = Retention.now();
-            Retention.log(
-                    String.format(
-                            "warning: %s hold %d%% of the room; new messages are rejected at"
-                                    + " 100%%.%s",
-                            oldest, percent, NEXT_STEP));
+            warnedAt = EventLoop.now();
+            Pod.AGENT.log(
+                    "warning: %s hold %d%% of the room; new messages are rejected at" + " 100%%.%s",
+                    oldest, percent, NEXT_STEP);
         }
     }
 
@@ -156,13 +158,12 @@ final class Report {
         List<Object> holds = new ArrayList<>();
         for (Hold hold : largest(cleaner)) {
             holds.add(
-                    object(
-                            "kind", hold.kind,
-                            "group", hold.group,
-                            "topic", hold.topic,
-                            "percent", percent(hold, retention.disk),
-                            "storedAt", hold.storedAt,
-                            "state", state(hold)));
+                    JsonObject.of("kind", hold.kind)
+                            .with("group", hold.group)
+                            .with("topic", hold.topic)
+                            .with("percent", percent(hold, retention.disk))
+                            .with("storedAt", hold.storedAt)
+                            .with("state", state(hold)));
         }
         return holds;
     }
@@ -192,24 +193,13 @@ final class Report {
             since = new TreeMap<>(parts.releases.idleSince);
         }
         since.keySet().retainAll(counts.keySet());
-        List<Object> idle = new ArrayList<>();
-        since.entrySet().stream()
+        return since.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .limit(MAX_IDLE_GROUPS)
-                .forEach(group ->
-                        idle.add(
-                                object(
-                                        "group", group.getKey(),
-                                        "since", group.getValue(),
-                                        "messages", counts.get(group.getKey()))));
-        return idle;
-    }
-
-    private static Map<Object, Object> object(Object... keysAndValues) {
-        Map<Object, Object> object = new TreeMap<>();
-        for (int i = 0; i < keysAndValues.length; i += 2) {
-            object.put(keysAndValues[i], keysAndValues[i + 1]);
-        }
-        return object;
+                .map(group ->
+                        JsonObject.of("group", group.getKey())
+                                .with("since", group.getValue())
+                                .with("messages", counts.get(group.getKey())))
+                .collect(Collectors.toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.EventLoop;
 import dev.rmq.agent.json.Json;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -64,7 +65,7 @@ final class Requests implements NettyRequestProcessor {
                         Long.parseLong(fields.get("start")),
                         Long.parseLong(fields.get("end")));
         String hash = fields.get("releases");
-        retention.replicas.onReport(fields.get("replica"), disk, hash, Retention.now());
+        retention.replicas.onReport(fields.get("replica"), disk, hash, EventLoop.now());
 
         Map<String, Object> state = new HashMap<>();
         state.put("start", retention.parts.broker.logStart());
@@ -90,7 +91,7 @@ final class Requests implements NettyRequestProcessor {
             result.put("isUnchanged", command.isUnchanged);
         }
         String hash = String.valueOf(retention.parts.releases.save().hashCode());
-        result.put("isCopied", retention.replicas.haveReleases(hash, Retention.now()));
+        result.put("isCopied", retention.replicas.haveReleases(hash, EventLoop.now()));
         return result;
     }
 }

@@ -50,9 +50,7 @@ final class Reserve {
         hook = Version.IS_5 ? new Hook() : null;
         Object schedule = PendingMessages.schedule(controller);
         delayOffsets =
-                Internals.read(
-                        schedule,
-                        "broker.schedule.ScheduleMessageService#offsetTable|store.schedule.ScheduleMessageService#offsetTable");
+                Internals.read(schedule, "broker.schedule.ScheduleMessageService#offsetTable");
     }
 
     void install() {

@@ -1,5 +1,8 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.Background;
+import dev.rmq.agent.EventLoop;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.RequestCode;
 import dev.rmq.broker.BrokerRepairs;
@@ -21,10 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Replaces RocketMQ's cleaner, which broker.conf turns off: a broker keeps a message until it is
@@ -71,8 +72,8 @@ public final class Retention {
 
     volatile Disk disk;
 
-    /** When a round last ended without an error, on the clock of {@link #now}. */
-    volatile long succeededAt = now();
+    /** When a round last ended without an error, on the clock of {@link EventLoop#now}. */
+    volatile long succeededAt = EventLoop.now();
 
     /** The error of the last round, or the empty string. */
     volatile String failure = "";
@@ -97,7 +98,7 @@ public final class Retention {
         log = new LogFiles(controller);
         Path state = Paths.get(config.getStorePathRootDir(), "rmq-releases");
         Releases releases = new Releases(state, log.isEmpty(), System::currentTimeMillis);
-        parts = new Parts(new RocketMqBroker(controller), releases, Retention::now);
+        parts = new Parts(new RocketMqBroker(controller), releases, EventLoop::now);
         reserve = new Reserve(this);
         report = new Report(this, settings);
         Client client = Client.forPod();
@@ -133,81 +134,44 @@ public final class Retention {
                         new Requests(this),
                         Executors.newSingleThreadExecutor(Client::daemon));
 
-        repeat("rmq-cleaner", ROUND_MS, this::clean);
-        repeat("rmq-readers", IDLE_SCAN_MS, this::updateReaders);
-        repeat("rmq-disk", ROUND_MS, this::watchDiskAndReplication);
-        repeat("rmq-groups", RULES_MS, this::readRules);
+        Background.repeat("rmq-cleaner", ROUND_MS, this::clean);
+        Background.repeat("rmq-readers", IDLE_SCAN_MS, this::updateReaders);
+        Background.repeat("rmq-disk", ROUND_MS, this::watchDiskAndReplication);
+        Background.repeat("rmq-groups", RULES_MS, this::readRules);
         if (Version.RUNNING.isAtLeast("5.1.0")) {
             Gauges.export(this);
         }
     }
 
     /** The kubelet replaces the file when the values change. */
-    private Void readRules() throws IOException {
+    private void readRules() throws IOException {
         String path = settings.getProperty(RULES_KEY);
         if (path != null && Files.exists(Paths.get(path.trim()))) {
             byte[] text = Files.readAllBytes(Paths.get(path.trim()));
             parts.groups.rules = new GroupRules(new String(text, StandardCharsets.UTF_8));
         }
-        return null;
-    }
-
-    static void repeat(String name, long pauseMs, Callable<?> task) {
-        Runnable loop =
-                () -> {
-                    for (String last = ""; ; ) {
-                        try {
-                            task.call();
-                            last = "";
-                        } catch (Exception | LinkageError e) {
-                            if (!last.equals(describe(e))) {
-                                log(name + " is waiting: " + describe(e));
-                            }
-                            last = describe(e);
-                        }
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
-                    }
-                };
-        Thread thread = Client.daemon(loop);
-        thread.setName(name);
-        thread.start();
-    }
-
-    private static String describe(Throwable failure) {
-        return failure instanceof IllegalStateException ? failure.getMessage() : failure.toString();
-    }
-
-    static void log(String line) {
-        System.out.println("rmq-agent: " + line);
-    }
-
-    /** Returns the monotonic clock, in milliseconds. */
-    static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     boolean isMaster() {
         return config.getBrokerRole() != BrokerRole.SLAVE && !isStopping;
     }
 
-    private Void updateReaders() {
+    private void updateReaders() {
         parts.activity.forgetOld();
         if (peers.update(controller.getBrokerConfig().getNamesrvAddr())) {
             parts.groups.onPeers(peers.consumerGroups());
             readersElsewhere = peers.readers();
         }
-        return null;
     }
 
-    private Void clean() throws IOException {
+    private void clean() throws IOException {
         try {
             if (isMaster() ? cleanAsMaster() : cleanAsReplica()) {
-                succeededAt = now();
+                succeededAt = EventLoop.now();
                 failure = "";
             }
-            return null;
         } catch (IOException | RuntimeException | LinkageError e) {
-            failure = describe(e);
+            failure = Background.describe(e);
             throw e;
         }
     }
@@ -241,12 +205,12 @@ public final class Retention {
             PendingMessages pending = new PendingMessages(controller, parts.broker, parts.releases);
             transactions = pending.transactions;
             parts.admission.onScanned(null);
-            scannedAt = now() - IDLE_SCAN_MS;
+            scannedAt = EventLoop.now() - IDLE_SCAN_MS;
             cleaner = new Cleaner(parts, log, pending);
         }
         List<Log.Segment> wanted = wanted();
         boolean isIdle = wanted.isEmpty() && !parts.admission.isPaced();
-        if (now() < restUntil || isIdle && now() - scannedAt < IDLE_SCAN_MS) {
+        if (EventLoop.now() < restUntil || isIdle && EventLoop.now() - scannedAt < IDLE_SCAN_MS) {
             return false;
         }
 
@@ -255,7 +219,7 @@ public final class Retention {
             cleaner.readers.elsewhere = readersElsewhere;
             cleaner.round(wanted, this::isMaster);
         } finally {
-            scannedAt = now();
+            scannedAt = EventLoop.now();
             long rest = Math.min(REST_FACTOR * (cpuMillis() - cpuBefore), 2 * IDLE_SCAN_MS);
             restUntil = scannedAt + rest - ROUND_MS;
             measure();
@@ -271,7 +235,7 @@ public final class Retention {
     /** Returns the files that have expired, or whose space any broker of the group needs. */
     private List<Log.Segment> wanted() {
         Room room = measure();
-        long missing = replicas.firstMissing(parts.broker.logStart(), now());
+        long missing = replicas.firstMissing(parts.broker.logStart(), EventLoop.now());
         long hours = Long.parseLong(settings.getProperty(HOURS_KEY).trim());
         boolean isDue = UtilAll.isItTimeToDo(config.getDeleteWhen());
         long expiry = isDue ? System.currentTimeMillis() - TimeUnit.HOURS.toMillis(hours) : 0;
@@ -286,7 +250,7 @@ public final class Retention {
 
     private synchronized Room measure() {
         disk = log.measure(parts.broker);
-        Map<String, Disk> disks = replicas.disks(now());
+        Map<String, Disk> disks = replicas.disks(EventLoop.now());
         disks.put(POD, disk);
         Room room = new Room(POD, disks, bytesPerRound);
         parts.admission.onMeasured(room);
@@ -306,13 +270,12 @@ public final class Retention {
     }
 
     /** Runs in a thread of its own, so that a slow or stuck scan cannot delay it. */
-    private Void watchDiskAndReplication() {
+    private void watchDiskAndReplication() {
         watchDisk();
         pauseReplication(
                 config.getBrokerRole() == BrokerRole.SLAVE
                         && !isStopping
                         && disk.mustPauseReplication(follower.latestEnd));
-        return null;
     }
 
     /**
@@ -320,7 +283,7 @@ public final class Retention {
      */
     private void pauseReplication(boolean shouldPause) {
         if (shouldPause && !isReplicationPaused) {
-            log("replication pauses, because the disk is " + disk.percent() + "% full");
+            Pod.AGENT.log("replication pauses, because the disk is " + disk.percent() + "% full");
             log.writeLock.lock();
         } else if (!shouldPause && isReplicationPaused) {
             log.writeLock.unlock();

@@ -27,10 +27,9 @@ import java.util.Set;
 /** Links only to methods that have the same signature in RocketMQ 4.9 and 5. */
 final class RocketMqBroker implements Broker {
     private static final String GROUP = "remoting.protocol.subscription.SubscriptionGroupConfig#";
-    private static final String OLD_GROUP = "|common.subscription.SubscriptionGroupConfig#";
+
     private static final String EXPRESSION =
-            "remoting.protocol.heartbeat.SubscriptionData#getSubString(0)"
-                    + "|common.protocol.heartbeat.SubscriptionData#getSubString(0)";
+            "remoting.protocol.heartbeat.SubscriptionData#getSubString(0)";
 
     private final BrokerController broker;
     private final MessageStore store;
@@ -90,9 +89,8 @@ final class RocketMqBroker implements Broker {
     @Override
     public synchronized void createGroup(String group) {
         if (!hasGroup(group)) {
-            Object config = Internals.call(null, GROUP + "<init>(0)" + OLD_GROUP + "<init>(0)");
-            Internals.call(
-                    config, GROUP + "setGroupName(1)" + OLD_GROUP + "setGroupName(1)", group);
+            Object config = Internals.call(null, GROUP + "<init>(0)");
+            Internals.call(config, GROUP + "setGroupName(1)", group);
             Internals.call(
                     broker.getSubscriptionGroupManager(),
                     "broker.subscription.SubscriptionGroupManager#updateSubscriptionGroupConfig(1)",

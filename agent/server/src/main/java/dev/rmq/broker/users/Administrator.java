@@ -3,7 +3,9 @@ package dev.rmq.broker.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
+import dev.rmq.install.RequestHook;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.auth.authentication.enums.UserStatus;
@@ -12,7 +14,6 @@ import org.apache.rocketmq.auth.authentication.factory.AuthenticationFactory;
 import org.apache.rocketmq.auth.authentication.model.User;
 import org.apache.rocketmq.auth.authentication.provider.AuthenticationMetadataProvider;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -31,7 +32,7 @@ import java.util.List;
  * one. To recognize that, a file lists the administrator, and then the store's super users.
  */
 @Since("5.3.0")
-final class Administrator implements RPCHook {
+final class Administrator implements RequestHook {
     private final AuthenticationMetadataProvider users;
     private final Path file;
     private final String name;
@@ -58,10 +59,10 @@ final class Administrator implements RPCHook {
         user.setUserStatus(UserStatus.ENABLE);
         users.updateUser(user).join();
 
-        List<String> known = Arrays.asList(new String(DurableFiles.read(file), UTF_8).split("\n"));
+        List<String> known = Arrays.asList(DurableFiles.readText(file).split("\n"));
         if (!known.contains(name) && !known.get(0).isEmpty()) {
             users.deleteUser(known.get(0)).join();
-            System.out.println("rmq-agent: deleted the previous administrator " + known.get(0));
+            Pod.AGENT.log("deleted the previous administrator " + known.get(0));
         }
         record();
     }
@@ -73,11 +74,8 @@ final class Administrator implements RPCHook {
                 text.append('\n').append(user.getUsername());
             }
         }
-        DurableFiles.write(file, text.toString().getBytes(UTF_8));
+        DurableFiles.write(file, text.toString());
     }
-
-    @Override
-    public void doBeforeRequest(String address, RemotingCommand request) {}
 
     @Override
     public void doAfterResponse(String address, RemotingCommand request, RemotingCommand response) {

@@ -3,11 +3,11 @@ package dev.rmq.broker.users;
 import dev.rmq.agent.LockoutGuard;
 import dev.rmq.agent.remoting.AclState;
 import dev.rmq.agent.remoting.Client;
+import dev.rmq.install.RequestHook;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.AbortProcessException;
-import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
@@ -19,7 +19,7 @@ import java.util.Map;
  * clients. It cannot serve them, because the default NetworkPolicy admits every source to its Pod.
  */
 @Since("5.1.0")
-final class BlockedBroker implements RPCHook {
+final class BlockedBroker implements RequestHook {
     /** Runs after {@code RetryProcessor} is installed, whose hook must come first. */
     static void install(BrokerController broker) throws IOException {
         boolean isBlocked = LockoutGuard.isBlocked();
@@ -38,8 +38,4 @@ final class BlockedBroker implements RPCHook {
             throw new AbortProcessException(ResponseCode.SERVICE_NOT_AVAILABLE, AclState.BLOCKED);
         }
     }
-
-    @Override
-    public void doAfterResponse(
-            String address, RemotingCommand request, RemotingCommand response) {}
 }

@@ -1,5 +1,6 @@
 package dev.rmq.broker.users;
 
+import dev.rmq.agent.Pod;
 import dev.rmq.install.Since;
 
 import org.rocksdb.Options;
@@ -42,8 +43,7 @@ final class DamagedUsers {
                 Files.move(file.toPath(), aside.resolve(file.getName()));
             }
         }
-        System.out.println(
-                "rmq-agent: moved the damaged ACL users and rules to " + name + ": " + damage);
+        Pod.AGENT.log("moved the damaged ACL users and rules to " + name + ": " + damage);
     }
 
     /** Returns null unless the files are at fault. RocketMQ reports any other failure. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.alibaba.fastjson2.JSON;
 
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.AclState;
 import dev.rmq.broker.Calls;
 import dev.rmq.install.Since;
@@ -18,7 +19,6 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.auth.converter.AclConverter;
 import org.apache.rocketmq.broker.auth.converter.UserConverter;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.body.AclInfo;
 import org.apache.rocketmq.remoting.protocol.body.UserInfo;
@@ -76,7 +76,7 @@ public final class UserCopy {
             long start = System.nanoTime();
             for (Exception failure = fromAny(api); failure != null; failure = fromAny(api)) {
                 if (System.nanoTime() - start > STARTUP_NANOS) {
-                    System.out.println("rmq-agent: cannot copy the ACL users yet: " + failure);
+                    Pod.AGENT.log("cannot copy the ACL users yet: " + failure);
                     return;
                 }
                 Thread.sleep(1000);
@@ -137,14 +137,15 @@ public final class UserCopy {
             }
         }
         if (hasUsers()) {
-            System.out.println("rmq-agent: copied ACL users from " + source);
+            Pod.AGENT.log("copied ACL users from " + source);
         }
     }
 
     private static boolean hasAcl(BrokerOuterAPI api, String source) throws Exception {
-        RemotingCommand request =
-                RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CONFIG, null);
-        String config = new String(Calls.read(api, source, request, TIMEOUT_MS), UTF_8);
+
+        String config =
+                new String(
+                        Calls.read(api, source, RequestCode.GET_BROKER_CONFIG, TIMEOUT_MS), UTF_8);
         return Pattern.compile("(?m)^" + AclState.USERS_KEY + "=\\S").matcher(config).find();
     }
 
@@ -159,8 +160,7 @@ public final class UserCopy {
 
     private static <T> List<T> list(BrokerOuterAPI api, String source, int code, Class<T> type)
             throws Exception {
-        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
-        byte[] body = Calls.read(api, source, request, TIMEOUT_MS);
+        byte[] body = Calls.read(api, source, code, TIMEOUT_MS);
         try {
             return body == null
                     ? Collections.emptyList()
