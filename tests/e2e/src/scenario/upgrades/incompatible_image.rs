@@ -73,20 +73,21 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     ensure_stays_out(&release, &stopped)?;
     traffic.await_acknowledgements()?;
 
-    // One broker cannot acknowledge a send, so the pause lasts until the killed master is back.
+    for pod in &others {
+        ensure_kept(&release, pod)?;
+    }
+
+    // One broker cannot acknowledge a send. Kubernetes 1.37 also gives every unready Pod the new image, so the pause
+    // lasts until the revert.
     traffic.max_send_gap = 2 * TIMEOUT;
     traffic.record_fault("kill -9 of the master")?;
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
-    master.keep_down()?;
+    others.retain(|pod| pod.name != master.name);
+    master.kill();
     ensure_stays_out(&release, &stopped)?;
-    master.allow_restart();
-    ensure_stays_out(&release, &stopped)?;
-    faults::await_healthy(&release, BROKER_GROUP, others.len())?;
-    traffic.await_acknowledgements()?;
-    for pod in &others {
-        let is_kept = release.pod(&pod.name).is_ok_and(|now| now.uid == pod.uid && !now.is_deleted());
-        Assertion::Rollout.check(is_kept, || format!("the rollout has also replaced {}", pod.name))?;
-    }
+    let (_, successor) = faults::await_master(&release, BROKER_GROUP)?;
+    Assertion::OneMaster.check(successor.name == others[0].name, || format!("{} is elected", successor.name))?;
+    ensure_kept(&release, &others[0])?;
 
     traffic.record_fault("the image is reverted")?;
     release.apply(&release.objects)?;
@@ -96,6 +97,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.verify(measured)?;
     harness.delete_release(&release)?;
     Ok(fs::remove_dir_all(jars)?)
+}
+
+fn ensure_kept(release: &Release, pod: &PodHandle) -> Result<()> {
+    let is_kept = release.pod(&pod.name).is_ok_and(|now| now.uid == pod.uid && !now.is_deleted());
+    Assertion::Rollout.check(is_kept, || format!("the rollout has also replaced {}", pod.name))
 }
 
 fn check_status(release: &Release, pod: &PodHandle) -> Result<()> {
