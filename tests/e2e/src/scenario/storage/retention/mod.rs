@@ -412,6 +412,8 @@ impl<'a> Run<'a> {
                 arguments.retain(|argument| !argument.as_str().is_some_and(|it| it.starts_with("-javaagent")));
             }
         }
+        // The returning agent must find consumed messages to delete.
+        self.await_written(self.scale.log_mib / 2, TIMEOUT)?;
         // RocketMQ first looks at its disk after a minute, in which this traffic would fill the whole volume.
         self.traffic.driver().stop_producing(TOPIC)?;
         roll_out(&objects)?;
