@@ -20,14 +20,14 @@ final class Target {
     private static final Pattern FORM =
             Pattern.compile("([a-z0-9.]+\\.[A-Z][\\w$]*)#(?:'(\\w+)'|([\\w$<>]+)(?:\\((\\d)\\))?)");
 
-    /** What a name is in the default RocketMQ, and what it is in another version. */
+    /** Each name, and the one that is tried next. RocketMQ 4 has both classes {@code Pair}. */
     private static final String[][] RENAMED = {
         {"MessagingActivity", "MessingActivity"},
         {"broker.schedule.", "store.schedule."},
         {"client.impl.mqclient.", "proxy.service.mqclient."},
         {"common.message.MessageExtBrokerInner", "store.MessageExtBrokerInner"},
         {"common.utils.AbstractStartAndShutdown", "proxy.common.AbstractStartAndShutdown"},
-        {"common.Pair", "remoting.common.Pair"},
+        {"remoting.common.Pair", "common.Pair"},
         {"remoting.Configuration", "common.Configuration"},
         {"remoting.protocol.heartbeat.", "common.protocol.heartbeat."},
         {"remoting.protocol.subscription.", "common.subscription."},

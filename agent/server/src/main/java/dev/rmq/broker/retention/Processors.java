@@ -76,7 +76,7 @@ final class Processors {
                             "remoting.netty.NettyRemotingAbstract#defaultRequestProcessorPair"
                                 + "|remoting.netty.NettyRemotingAbstract#defaultRequestProcessor");
         }
-        NettyRequestProcessor stock = Internals.call(pair, "common.Pair#getObject1(0)");
+        NettyRequestProcessor stock = Internals.call(pair, "remoting.common.Pair#getObject1(0)");
         // In RocketMQ 4, the plain method would block its thread until a message is replicated.
         boolean isAsync = !Version.IS_5 && stock instanceof SendMessageProcessor;
         NettyRequestProcessor wrapper =
@@ -106,6 +106,6 @@ final class Processors {
                         return stock.rejectRequest();
                     }
                 };
-        server.registerProcessor(code, wrapper, Internals.call(pair, "common.Pair#getObject2(0)"));
+        server.registerProcessor(code, wrapper, Internals.call(pair, "remoting.common.Pair#getObject2(0)"));
     }
 }
