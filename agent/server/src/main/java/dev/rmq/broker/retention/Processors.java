@@ -106,6 +106,7 @@ final class Processors {
                         return stock.rejectRequest();
                     }
                 };
-        server.registerProcessor(code, wrapper, Internals.call(pair, "remoting.common.Pair#getObject2(0)"));
+        server.registerProcessor(
+                code, wrapper, Internals.call(pair, "remoting.common.Pair#getObject2(0)"));
     }
 }
