@@ -158,7 +158,8 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "rocketmq": server_jars,
         "driver": test_clients,
         "clients": if is_needed("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },
-        "rmq": rmq,
+        // The tools can take minutes, and the record of proof describes the tree at the runner's start.
+        "rmq": build::native_binary("rmq", Profile::Dev)?,
     }))
 }
 

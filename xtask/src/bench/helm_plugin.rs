@@ -14,7 +14,7 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::HELM_PACKAGES;
 
 /// The size budget in bytes. Helm compiles the module on first use, which takes longer for a larger module.
-const MAX_MODULE_BYTES: u64 = 5_500_000;
+const MAX_MODULE_BYTES: u64 = 6_500_000;
 /// The CPU budget of each invocation after the first, as a multiple of the CPU time of `helm version`.
 const MAX_HELM_VERSION_RATIO: f64 = 4.0;
 

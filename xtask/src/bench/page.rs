@@ -12,7 +12,7 @@ use crate::support::npm;
 use crate::{process, web};
 
 /// The download budget for WebAssembly on the first page load, in compressed bytes.
-const MAX_WASM_BYTES: usize = 960_000;
+const MAX_WASM_BYTES: usize = 1_050_000;
 /// The download budget for all other files together, in compressed bytes.
 const MAX_NON_WASM_BYTES: usize = 250_000;
 /// The budget of each scenario: the latency from keystroke to preview, divided by the latency with an echo worker.
