@@ -45,6 +45,7 @@ fn sources(path: &Path) -> String {
 fn every_collected_field_is_classified() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let collector = sources(&root.join("agent/core/src/main/java/dev/rmq/agent/status"));
+    let collector = collector.replace("JsonObject.of(", ".with(");
     let members = collector.split(".with(").filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next());
     let mut collected: BTreeSet<&str> = members.collect();
     for list in collector.split("_KEYS =").skip(1) {
