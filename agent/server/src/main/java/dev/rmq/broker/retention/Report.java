@@ -149,7 +149,7 @@ final class Report {
             warnedTenths = percent / 10;
             warnedAt = EventLoop.now();
             Pod.AGENT.log(
-                    "warning: %s hold %d%% of the room; new messages are rejected at" + " 100%%.%s",
+                    "warning: %s hold %d%% of the room; new messages are rejected at 100%%.%s",
                     oldest, percent, NEXT_STEP);
         }
     }
