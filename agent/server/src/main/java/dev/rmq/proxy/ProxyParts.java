@@ -8,7 +8,6 @@ import java.util.List;
 
 /** The objects of the running proxy, which has no extension point for them. */
 final class ProxyParts {
-
     MessagingProcessor processor() {
         return service(MessagingProcessor.class);
     }

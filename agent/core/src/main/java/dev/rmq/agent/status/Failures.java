@@ -108,7 +108,7 @@ final class Failures {
 
     synchronized List<Object> toJson() {
         List<Object> all = new ArrayList<>();
-        entries.values().forEach(alike -> alike.forEach(entry -> all.add(entry)));
+        entries.values().forEach(all::addAll);
         return all;
     }
 }

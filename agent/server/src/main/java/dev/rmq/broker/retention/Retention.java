@@ -1,5 +1,6 @@
 package dev.rmq.broker.retention;
 
+import dev.rmq.agent.DurableFiles;
 import dev.rmq.agent.Background;
 import dev.rmq.agent.EventLoop;
 import dev.rmq.agent.Pod;
@@ -147,8 +148,7 @@ public final class Retention {
     private void readRules() throws IOException {
         String path = settings.getProperty(RULES_KEY);
         if (path != null && Files.exists(Paths.get(path.trim()))) {
-            byte[] text = Files.readAllBytes(Paths.get(path.trim()));
-            parts.groups.rules = new GroupRules(new String(text, StandardCharsets.UTF_8));
+            parts.groups.rules = new GroupRules(DurableFiles.readText(Paths.get(path.trim())));
         }
     }
 

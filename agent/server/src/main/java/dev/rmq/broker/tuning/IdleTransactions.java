@@ -1,5 +1,6 @@
 package dev.rmq.broker.tuning;
 
+import dev.rmq.agent.Background;
 import dev.rmq.install.Since;
 
 import org.apache.rocketmq.broker.BrokerController;
@@ -17,7 +18,7 @@ import java.util.TimerTask;
  * is never written, so it stays due from a broker's last transaction until its next one.
  */
 @Since("5.1.0")
-final class IdleTransactions extends TimerTask {
+final class IdleTransactions  {
     private final Collection<MessageQueueOpContext> batches;
 
     IdleTransactions(Collection<MessageQueueOpContext> batches) {
@@ -32,11 +33,10 @@ final class IdleTransactions extends TimerTask {
         Collection<MessageQueueOpContext> batches =
                 ((TransactionalMessageServiceImpl) service).getDeleteContext().values();
         long period = Math.max(10, broker.getBrokerConfig().getTransactionOpBatchInterval() / 3);
-        new Timer("rmq-transactions", true).schedule(new IdleTransactions(batches), period, period);
+        Background.repeat("rmq-transactions", period, new IdleTransactions(batches)::run);
     }
 
-    @Override
-    public void run() {
+    void run() {
         for (MessageQueueOpContext batch : batches) {
             if (batch.getContextQueue().isEmpty()) {
                 batch.setLastWriteTimestamp(System.currentTimeMillis());
