@@ -42,8 +42,8 @@ final class Repairs {
                     required(BROKER, "broker.recovery.OverdueTimers")
                             .which("delivers the timer messages of a long stop"),
                     required(BROKER, "broker.recovery.CurrentBackups")
- .which("keeps the newest topic and group if their file is damaged"),
- required(BROKER, "broker.retention.OldRetries")
+                            .which("keeps the newest topic and group if their file is damaged"),
+                    required(BROKER, "broker.retention.OldRetries")
                             .which("delivers the retries in topics with the old names"),
                     // Registration has read the previous run's file by now.
                     required(BROKER, "broker.recovery.AbortFile").which("detects a power loss"),

@@ -1,7 +1,7 @@
 package dev.rmq.broker.retention;
 
-import dev.rmq.agent.DurableFiles;
 import dev.rmq.agent.Background;
+import dev.rmq.agent.DurableFiles;
 import dev.rmq.agent.EventLoop;
 import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
@@ -16,7 +16,6 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;

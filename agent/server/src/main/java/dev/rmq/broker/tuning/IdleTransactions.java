@@ -8,8 +8,6 @@ import org.apache.rocketmq.broker.transaction.queue.MessageQueueOpContext;
 import org.apache.rocketmq.broker.transaction.queue.TransactionalMessageServiceImpl;
 
 import java.util.Collection;
-import java.util.Timer;
-import java.util.TimerTask;
 
 /**
  * Keeps RocketMQ's {@code TransactionalOpBatchService} from spinning (apache/rocketmq issue 10966).
@@ -18,7 +16,7 @@ import java.util.TimerTask;
  * is never written, so it stays due from a broker's last transaction until its next one.
  */
 @Since("5.1.0")
-final class IdleTransactions  {
+final class IdleTransactions {
     private final Collection<MessageQueueOpContext> batches;
 
     IdleTransactions(Collection<MessageQueueOpContext> batches) {
