@@ -112,12 +112,13 @@ impl Strike {
     ///
     /// They must hit different Pods. A strike that discards data must also spare a broker that is certainly in sync, in
     /// each group.
-    fn may_overlap(&self, first: &Self, groups: &[Vec<Arc<PodHandle>>]) -> bool {
+    fn may_overlap(&self, first: &Self, groups: &[Vec<Arc<PodHandle>>], master: &PodHandle) -> bool {
         let shares_pods =
             self.victims.iter().any(|pod| first.hits(pod)) || first.victims.iter().any(|pod| self.hits(pod));
         let discards_data = matches!(self.action(), Action::PowerLoss | Action::Empty);
         let spares_brokers = groups.iter().all(|brokers| brokers.iter().any(|pod| !first.hits(pod) && !self.hits(pod)));
-        !shares_pods && (!discards_data || spares_brokers)
+        // A replica that was just elected is its group's only in-sync broker, so losing its volume needs a rebuild.
+        !shares_pods && (!discards_data || spares_brokers) && !(self.action() == Action::Empty && first.hits(master))
     }
 }
 
@@ -128,11 +129,13 @@ impl Injector<'_> {
         let mut strikes: Vec<Strike> = Vec::new();
         let mut outcome = Outcome::default();
         for &fault in episode {
-            let mut candidates = self.candidates(fault.card, self.groups[fault.choice % self.groups.len()])?;
+            let group = self.groups[fault.choice % self.groups.len()];
+            let (_, master) = faults::await_master(self.release, group)?;
+            let mut candidates = self.candidates(fault.card, group, Arc::clone(&master))?;
             let rotation = fault.choice / self.groups.len() % candidates.len();
             candidates.rotate_left(rotation);
             let mut options = candidates.into_iter().map(|victims| Strike { fault, victims });
-            match options.find(|option| strikes.iter().all(|earlier| option.may_overlap(earlier, &groups))) {
+            match options.find(|option| strikes.iter().all(|earlier| option.may_overlap(earlier, &groups, &master))) {
                 Some(strike) => strikes.push(strike),
                 None => outcome.postponed.push(Fault { start: Duration::ZERO, ..fault }),
             }
@@ -188,8 +191,12 @@ impl Injector<'_> {
     }
 
     /// Returns the possible sets of victims.
-    fn candidates(&self, Card(action, target): Card, group: &str) -> Result<Vec<Vec<Arc<PodHandle>>>> {
-        let (_, master) = faults::await_master(self.release, group)?;
+    fn candidates(
+        &self,
+        Card(action, target): Card,
+        group: &str,
+        master: Arc<PodHandle>,
+    ) -> Result<Vec<Vec<Arc<PodHandle>>>> {
         let mut replicas = self.brokers(group);
         replicas.retain(|pod| pod.uid != master.uid);
         let mut proxies = self.release.pods("proxy");
