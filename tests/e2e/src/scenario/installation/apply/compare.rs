@@ -44,16 +44,15 @@ fn collect_mismatches(rendered: &Value, live: &Value, path: &str, mismatches: &m
 /// Ignores fields that controllers add between the two applies.
 pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
     for (before, after) in before.iter().zip(after) {
-        let (before, after) = (without_server_fields(before), without_server_fields(after));
+        let [before, after] = [before, after].map(|object| without_server_fields(object, ("operation", "Apply")));
         let changed = differences(&before, &after);
         ensure!(changed.is_empty(), "the second apply has changed something:\n{}", changed.join("\n"));
     }
     Ok(())
 }
 
-/// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of non-apply
-/// operations.
-fn without_server_fields(object: &Value) -> Value {
+/// Returns an object without its status and `resourceVersion`. Only the managers with this field remain.
+pub fn without_server_fields(object: &Value, (key, value): (&str, &str)) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
         fields.remove("status");
@@ -61,7 +60,7 @@ fn without_server_fields(object: &Value) -> Value {
     if let Some(metadata) = object["metadata"].as_object_mut() {
         metadata.remove("resourceVersion");
         if let Some(managers) = metadata.get_mut("managedFields").and_then(Value::as_array_mut) {
-            managers.retain(|manager| manager["operation"] == "Apply");
+            managers.retain(|manager| manager[key] == value);
         }
     }
     object

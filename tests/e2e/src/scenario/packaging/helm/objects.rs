@@ -83,27 +83,11 @@ pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
 
 /// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
-    let before: Vec<Value> = before.iter().map(without_server_fields).collect();
-    let after: Vec<Value> = after.iter().map(without_server_fields).collect();
+    let of_helm = |object| compare::without_server_fields(object, ("manager", "helm"));
+    let [before, after] = [before, after].map(|objects| objects.iter().map(of_helm).collect::<Vec<_>>());
     // One comparison ignores extra fields in its second argument, so compare in both directions.
     compare::ensure_fields_match(&before, &after)?;
     compare::ensure_fields_match(&after, &before)
-}
-
-/// Returns a copy of an object without its status and its `resourceVersion`.
-/// Only Helm's entries remain in `managedFields`.
-fn without_server_fields(object: &Value) -> Value {
-    let mut object = object.clone();
-    if let Some(fields) = object.as_object_mut() {
-        fields.remove("status");
-    }
-    if let Some(metadata) = object["metadata"].as_object_mut() {
-        metadata.remove("resourceVersion");
-        if let Some(managers) = metadata.get_mut("managedFields").and_then(Value::as_array_mut) {
-            managers.retain(|manager| manager["manager"] == "helm");
-        }
-    }
-    object
 }
 
 /// Returns the kind and name of every object in a namespace, except for those that Kubernetes creates by default.
