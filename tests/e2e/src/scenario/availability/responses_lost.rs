@@ -35,7 +35,8 @@ const MIN_DELAY: Duration = Duration::from_secs(20);
 /// Only a response with a message is longer.
 const MAX_PASSED_BYTES: u32 = 400;
 
-const FAULT_TIME: Duration = Duration::from_secs(2);
+/// Several small responses in one packet also break a connection, and a client needs 2 s to poll again.
+const FAULT_TIME: Duration = Duration::from_secs(6);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let declaration = WORKLOAD.declaration();
