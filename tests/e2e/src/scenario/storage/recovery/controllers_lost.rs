@@ -52,12 +52,11 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     apply_by_mistake(&recovery, &mut applications)?;
     rebuild_with_interruptions(&recovery, &mut applications)?;
 
+    let mut history = applications.into_verified_history(TIMEOUT, measured)?;
     let reader = Traffic::connect_to_topic(&recovery.release, "normal", &recovery.client()?)?;
-    let count = ensure_stored(&reader, &mut applications.history, WORKLOAD, &(0..now_ms()?))?;
+    let count = ensure_stored(&reader, &mut history, WORKLOAD, &(0..now_ms()?))?;
     log_note(measured, format!("after two rebuilds, the topics hold all {count} acknowledged messages"));
     drop(reader);
-
-    applications.verify(TIMEOUT, measured)?;
     harness.delete_release(&recovery.release)
 }
 

@@ -19,7 +19,9 @@ final class Repairs {
                     required(BROKER_CONFIG, "broker.users.DamagedUsers")
                             .which("restores damaged ACL users")
                             .when(Setup::storesUsers),
-                    required(BROKER, "broker.recovery.RecoveredFiles")
+                    required(BROKER_CONFIG, "broker.recovery.TornMessage")
+ .which("erases an incomplete last message").when(setup -> !setup.hasRaft()),
+ required(BROKER, "broker.recovery.RecoveredFiles")
                             .which("flushes the store after an unclean stop"),
                     optional(BROKER, "broker.replication.EarlyRoleChanges")
                             .which("delays a role until the broker has its ID")
