@@ -20,8 +20,9 @@ final class Repairs {
                             .which("restores damaged ACL users")
                             .when(Setup::storesUsers),
                     required(BROKER_CONFIG, "broker.recovery.TornMessage")
- .which("erases an incomplete last message").when(setup -> !setup.hasRaft()),
- required(BROKER, "broker.recovery.RecoveredFiles")
+                            .which("erases an incomplete last message")
+                            .when(setup -> !setup.hasRaft()),
+                    required(BROKER, "broker.recovery.RecoveredFiles")
                             .which("flushes the store after an unclean stop"),
                     optional(BROKER, "broker.replication.EarlyRoleChanges")
                             .which("delays a role until the broker has its ID")

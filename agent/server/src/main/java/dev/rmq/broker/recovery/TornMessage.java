@@ -18,8 +18,8 @@ import java.util.Properties;
  * Erases the commit log's last message if its end was never written.
  *
  * <p>A replica receives its log in blocks that can end inside a message. RocketMQ's recovery checks
- * only the body, so it would keep a message without its last properties, and replicate from its end.
- * Such a message is lost, and a timer message would block all later ones.
+ * only the body, so it would keep a message without its last properties, and replicate from its
+ * end. Such a message is lost, and a timer message would block all later ones.
  *
  * <p>The format is that of RocketMQ's {@code MessageExtEncoder}.
  */
@@ -41,12 +41,15 @@ final class TornMessage {
     static void install(Properties config) throws IOException {
         String root = config.getProperty("storePathRootDir");
         // A master that stopped cleanly has finished its last message.
-        if (!"SLAVE".equals(config.getProperty("brokerRole")) && !new File(root, "abort").exists()) {
+        if (!"SLAVE".equals(config.getProperty("brokerRole"))
+                && !new File(root, "abort").exists()) {
             return;
         }
         List<File> files = new ArrayList<>();
-        for (String path : config.getProperty("storePathCommitLog", root + "/commitlog").split(",")) {
-            File[] found = new File(path.trim()).listFiles(file -> file.getName().matches("\\d{20}"));
+        for (String path :
+                config.getProperty("storePathCommitLog", root + "/commitlog").split(",")) {
+            File[] found =
+                    new File(path.trim()).listFiles(file -> file.getName().matches("\\d{20}"));
             files.addAll(found == null ? Collections.emptyList() : Arrays.asList(found));
         }
         files.sort(Comparator.comparing(File::getName).reversed());
@@ -60,7 +63,8 @@ final class TornMessage {
     /** Returns false if the file has no message. RocketMQ allocates files in advance. */
     private static boolean checkLastMessage(File file) throws IOException {
         try (FileChannel channel =
-                FileChannel.open(file.toPath(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                FileChannel.open(
+                        file.toPath(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer log = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
             int start = 0;
             int end = 0;

@@ -47,12 +47,17 @@ public class TornMessageTest {
     public void erasesTheLastMessageWhereverItIsCutAndNeverAWholeOne() throws IOException {
         for (int round = 0; round < 24; round++) {
             byte[] first = encode("a\1b\2");
-            byte[] last = encode(round % 3 == 0 ? "" : "k\1" + "v".repeat(round % 3 * 253 - 253) + "\2");
+            byte[] last =
+                    encode(round % 3 == 0 ? "" : "k\1" + "v".repeat(round % 3 * 253 - 253) + "\2");
             for (int cut = 8; cut <= last.length; cut++) {
                 byte[] log = write(first, Arrays.copyOf(last, cut));
                 TornMessage.install(config);
-                boolean isWhole = Arrays.equals(last, Arrays.copyOf(Arrays.copyOf(last, cut), last.length));
-                assertArrayEquals(isWhole ? log : Arrays.copyOf(first, FILE_BYTES), Files.readAllBytes(file), round + " at " + cut);
+                boolean isWhole =
+                        Arrays.equals(last, Arrays.copyOf(Arrays.copyOf(last, cut), last.length));
+                assertArrayEquals(
+                        isWhole ? log : Arrays.copyOf(first, FILE_BYTES),
+                        Files.readAllBytes(file),
+                        round + " at " + cut);
             }
         }
     }
@@ -88,7 +93,10 @@ public class TornMessageTest {
         MessageExtBrokerInner message = new MessageExtBrokerInner();
         boolean hasLongTopic = random.nextBoolean();
         message.setTopic(hasLongTopic ? "t".repeat(130) : "orders");
-        message.setVersion(hasLongTopic ? MessageVersion.MESSAGE_VERSION_V2 : MessageVersion.MESSAGE_VERSION_V1);
+        message.setVersion(
+                hasLongTopic
+                        ? MessageVersion.MESSAGE_VERSION_V2
+                        : MessageVersion.MESSAGE_VERSION_V1);
         message.setBody(new byte[random.nextInt(9)]);
         message.setBodyCRC(UtilAll.crc32(message.getBody()));
         message.setPropertiesString(properties);
@@ -115,7 +123,8 @@ public class TornMessageTest {
         settings.setHaListenPort(0);
         BrokerStatsManager stats = new BrokerStatsManager("cluster", false);
         DefaultMessageStore store =
-                new DefaultMessageStore(settings, stats, null, new BrokerConfig(), new ConcurrentHashMap<>());
+                new DefaultMessageStore(
+                        settings, stats, null, new BrokerConfig(), new ConcurrentHashMap<>());
         store.load();
         long length = store.getMaxPhyOffset();
         store.start();
