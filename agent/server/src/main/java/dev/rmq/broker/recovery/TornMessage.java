@@ -1,6 +1,7 @@
 package dev.rmq.broker.recovery;
 
 import dev.rmq.agent.Pod;
+import dev.rmq.install.Version;
 
 import java.io.File;
 import java.io.IOException;
@@ -39,10 +40,18 @@ final class TornMessage {
     private TornMessage() {}
 
     static void install(Properties config) throws IOException {
+        check(config, Version.RUNNING.isAtLeast("5.2.0"));
+    }
+
+    /**
+     * Without a final separator, a whole message can end with a property's zero byte. Only a
+     * replica may erase it then, because it copies the message again.
+     */
+    static void check(Properties config, boolean hasFinalSeparator) throws IOException {
         String root = config.getProperty("storePathRootDir");
         // A master that stopped cleanly has finished its last message.
-        if (!"SLAVE".equals(config.getProperty("brokerRole"))
-                && !new File(root, "abort").exists()) {
+        boolean checksMaster = hasFinalSeparator && new File(root, "abort").exists();
+        if (!checksMaster && !"SLAVE".equals(config.getProperty("brokerRole"))) {
             return;
         }
         List<File> files = new ArrayList<>();

@@ -73,12 +73,14 @@ public class TornMessageTest {
     }
 
     @Test
-    public void aMasterIsCheckedOnlyAfterAnUncleanStop() throws IOException {
+    public void aMasterIsCheckedOnlyAfterAnUncleanStopAndNotByOldVersions() throws IOException {
         config.setProperty("brokerRole", "SYNC_MASTER");
         byte[] log = write(encode("k\1v\0"), new byte[0]);
         TornMessage.install(config);
         assertArrayEquals(log, Files.readAllBytes(file));
         Files.createFile(root.resolve("abort"));
+        TornMessage.check(config, false);
+        assertArrayEquals(log, Files.readAllBytes(file));
         TornMessage.install(config);
         assertArrayEquals(new byte[FILE_BYTES], Files.readAllBytes(file));
     }
