@@ -121,7 +121,7 @@ fn check_other_ca_rejected(release: &Release) -> Result<()> {
     install_certificate(release, &other_ca.sign(&render_certificate(release)?)?)?;
     let broker = release.pods("broker").into_iter().next().context("no broker")?;
     broker.kill();
-    for text in ["rmq-agent: rejected the certificate", "SSLHandshakeException: PKIX"] {
+    for text in ["rmq-agent: rejected the certificate", "PKIX path building failed"] {
         wait_for(&format!("`{text}` in the log"), TIMEOUT, || {
             Ok(release.pod_logs(&broker.name).contains(text).then_some(()))
         })?;
