@@ -118,7 +118,8 @@ impl Strike {
         let discards_data = matches!(self.action(), Action::PowerLoss | Action::Empty);
         let spares_brokers = groups.iter().all(|brokers| brokers.iter().any(|pod| !first.hits(pod) && !self.hits(pod)));
         // A replica that was just elected is its group's only in-sync broker, so losing its volume needs a rebuild.
-        !shares_pods && (!discards_data || spares_brokers) && !(self.action() == Action::Empty && first.hits(master))
+        let needs_rebuild = self.action() == Action::Empty && first.hits(master);
+        !shares_pods && !needs_rebuild && (!discards_data || spares_brokers)
     }
 }
 
