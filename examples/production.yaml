@@ -9,9 +9,6 @@ traffic: {perSecond: 200, size: 1Ki}
 broker:
   persistence:
     size: 100Gi
-  rollout:
-    # Restarts and node drains then fail no send, even for clients with default settings.
-    forward: true
 
 proxy:
   enabled: true

@@ -132,9 +132,9 @@ fn agent_config_map_is_rendered_only_with_the_agent() {
 #[test]
 fn javaagent_option_includes_election_only_if_the_coordinator_elects() {
     for (values, expected) in [
-        ("", "broker,election"),
-        ("broker: {coordinator: {election: false}}", "broker"),
-        ("broker: {coordinator: {enabled: false}}", "broker"),
+        ("", "broker,election,forward"),
+        ("broker: {coordinator: {election: false}}", "broker,forward"),
+        ("broker: {coordinator: {enabled: false}}", "broker,forward"),
         ("mode: replicated", "broker"),
     ] {
         let pod = pod_spec(&render_valid(values).objects, "rocketmq-broker");

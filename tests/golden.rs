@@ -236,7 +236,7 @@ const MUTATIONS: [Mutation; 5] = [
         line: "        imagePullPolicy: IfNotPresent",
         replacement: "        pullPolicy: IfNotPresent",
         code: "RMQ101",
-        path: "spec.template.spec.containers[0].pullPolicy",
+        path: "spec.template.spec.initContainers[0].pullPolicy",
     },
     Mutation {
         kind: "Service",

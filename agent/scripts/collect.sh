@@ -51,7 +51,7 @@ main() {
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   # These options keep the process below 128 MiB.
   MALLOC_ARENA_MAX=2 "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -Xms8m -Xmn4m -Xmx56m \
-    -Xss256k -XX:MaxDirectMemorySize=8m -XX:-UsePerfData -XX:+DisplayVMOutputToStderr \
+    -XX:MaxDirectMemorySize=8m -XX:-UsePerfData -XX:+DisplayVMOutputToStderr \
     -jar "$directory/collector.jar" </dev/null
 }
 

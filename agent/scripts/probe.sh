@@ -30,6 +30,8 @@ alive) reports alive ;;
 in-sync | ready)
   # A broker that would lock out the clients of an open cluster only replicates.
   [ ! -e "$state/rmq-open" ] || { cat "$state/rmq-open" && exit 1; }
+  # A rolling update must not stop the next broker while this one is about to restart.
+  [ ! -e "$state/must-restart" ] || { cat "$state/must-restart" && exit 1; }
   reports ready
   ;;
 live)

@@ -12,10 +12,11 @@ unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 sizes=(-Xms4m -Xmn2m)
 # The JVM fails to start unless its arguments, here all topics, fit into the young generation.
 [[ ${1:-} != topic* ]] || sizes=(-Xmn12m)
+# Stacks keep their default size: with pages of 64 KiB, Java 8 does not start with a small one.
 # The code cache keeps its default size: in a small one, Java 8 keeps evicting and recompiling methods.
 java=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1
-  "${sizes[@]}" "-Xmx${RMQ_AGENT_HEAP:-48m}" -Xss256k -XX:MaxDirectMemorySize=8m -XX:-UsePerfData
-  -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 -jar "${BASH_SOURCE[0]%/*}/rmq-agent.jar" "$@")
+  "${sizes[@]}" "-Xmx${RMQ_AGENT_HEAP:-48m}" -XX:MaxDirectMemorySize=8m -XX:-UsePerfData
+  -Dsun.net.inetaddr.ttl=2 -jar "${BASH_SOURCE[0]%/*}/rmq-agent.jar" "$@")
 [[ ${1:-} == topic-sync ]] || exec "${java[@]}"
 # The sync's Pod stays, without a JVM, until the next change replaces it. Its readiness probe waits for this file.
 "${java[@]}"

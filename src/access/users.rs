@@ -50,7 +50,10 @@ pub(crate) fn read_broker_file(text: &str) -> Option<DeclaredUsers> {
     let file = AclFile::parse(text)?;
     let users = file.accounts.iter().map(|(name, account)| Some((name.clone(), read_account(account)?)));
     let users = users.collect::<Option<_>>()?;
-    file.other_fields.as_object()?.is_empty().then(|| without_samples(DeclaredUsers { mode: SyncMode::Create, users }))
+    file.other_fields
+        .as_object()?
+        .is_empty()
+        .then(|| without_samples(DeclaredUsers { mode: SyncMode::Create, users, keeps_default: false }))
 }
 
 /// A user's own test topic and group follow from its rules, and lead to no other user, so the model omits them.

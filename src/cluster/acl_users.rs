@@ -6,6 +6,12 @@ use super::Cluster;
 use super::samples::{self, Sample};
 use crate::values::{AccessRule, Permission, SyncMode};
 
+/// The user of values without `acl.users`.
+pub(crate) const DEFAULT_USER: &str = "app";
+
+/// The line of the sync's file that keeps an undeclared [`DEFAULT_USER`].
+const KEEP_DEFAULT: &str = "keep app";
+
 /// The key of the file in the sync's ConfigMap.
 pub(crate) const SYNC_FILE: &str = "users";
 
@@ -38,6 +44,8 @@ pub(crate) const SUB: &str = "Sub";
 pub(crate) struct DeclaredUsers {
     pub(crate) mode: SyncMode,
     pub(crate) users: BTreeMap<String, DeclaredUser>,
+    /// True if the values do not set `acl.users`, so the default user stays on the brokers that have it.
+    pub(crate) keeps_default: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,9 +94,12 @@ impl DeclaredUsers {
         secrets
     }
 
-    /// Returns the sync's file: `sync MODE`, and then a line `user NAME SECRET RESOURCE=ACTION,ACTION …` for each user.
+    /// Returns the sync's file: `sync MODE`, an optional `keep app`, and a line `user NAME SECRET RESOURCE=ACTION,ACTION …` for each user.
     pub(crate) fn to_sync_file(&self) -> String {
         let mut text = format!("sync {}\n", self.mode.as_str());
+        if self.keeps_default {
+            text.extend([KEEP_DEFAULT, "\n"]);
+        }
         for (name, user) in &self.users {
             text.extend(["user ", name, " ", &user.secret]);
             for (resource, actions) in &user.permissions {
@@ -107,8 +118,9 @@ impl DeclaredUsers {
 
     /// Parses the result of [`Self::to_sync_file`]. Returns `None` for any other text.
     pub(crate) fn from_sync_file(text: &str) -> Option<Self> {
-        let mut lines = text.lines();
+        let mut lines = text.lines().peekable();
         let mode = SyncMode::parse(lines.next()?.strip_prefix("sync ")?)?;
+        let keeps_default = lines.next_if_eq(&KEEP_DEFAULT).is_some();
         let mut users = BTreeMap::new();
         for line in lines {
             let mut words = line.strip_prefix("user ")?.split(' ');
@@ -127,7 +139,7 @@ impl DeclaredUsers {
             }
             users.insert(name.to_owned(), user);
         }
-        let parsed = Self { mode, users };
+        let parsed = Self { mode, users, keeps_default };
         (mode != SyncMode::Create && parsed.to_sync_file() == text).then_some(parsed)
     }
 }
@@ -150,6 +162,11 @@ impl Cluster {
             self.add_sample(&user.name, &mut declared, &taken);
             users.insert(user.name.clone(), declared);
         }
-        Some(DeclaredUsers { mode: self.acl_sync().unwrap_or(SyncMode::Create), users })
+        let mode = self.acl_sync().unwrap_or(SyncMode::Create);
+        Some(DeclaredUsers {
+            mode,
+            keeps_default: users.is_empty() && !self.lists_acl_users && mode == SyncMode::Managed,
+            users,
+        })
     }
 }

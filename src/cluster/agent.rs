@@ -3,7 +3,7 @@
 use super::consumer_groups::GROUPS_FILE_KEY;
 use super::retention::RESERVED_HOURS_KEY;
 use super::{Cluster, Role, naming};
-use crate::values::Mode;
+use crate::values::{Acknowledge, Mode};
 use crate::yaml::Node;
 
 /// The memory that the agent's JVM needs in addition to its heap.
@@ -29,7 +29,14 @@ impl Cluster {
     /// Returns true if a stopping master forwards client requests to its successor.
     pub(crate) fn forwards(&self) -> bool {
         let is_possible = self.has_agent() && *self.mode == Mode::Controller;
-        is_possible && self.brokers.forward.is_some() && self.version.supports_forwarding()
+        let is_useful = *self.brokers.replicas >= self.replicas_for_forwarding();
+        let is_wanted = self.brokers.forward.as_ref().map_or(is_useful, |forward| forward.value);
+        is_possible && is_wanted && self.version.supports_forwarding()
+    }
+
+    /// Returns the size from which a group accepts messages while one of its brokers stops.
+    pub(crate) fn replicas_for_forwarding(&self) -> u32 {
+        if *self.brokers.acknowledge == Acknowledge::OneCopy { 2 } else { 3 }
     }
 
     /// Returns true if the manifests include the ConfigMaps of the agent and the ACL provider.

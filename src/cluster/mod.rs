@@ -126,6 +126,8 @@ pub struct Cluster {
     pub(crate) tls: Option<Fact<Tls>>,
     /// The image, resources and Pod settings of the ACL sync and the Secrets Job, if either is rendered.
     pub(crate) acl_process: Option<Process>,
+    /// True if the values set `acl.users`, even to an empty list.
+    pub(crate) lists_acl_users: bool,
     /// The Secrets that a Job creates. The administrator's comes last, because the brokers start as soon as it exists.
     pub(crate) generated_secrets: Vec<GeneratedSecret>,
     /// `networkPolicy.clients`; `None` if every source may connect.
@@ -375,8 +377,8 @@ pub struct Brokers {
     pub(crate) on_config_change: OnConfigChange,
     /// The resources of the coordinator sidecar.
     pub(crate) coordinator_resources: Resources,
-    /// `broker.rollout.forward`, if it is true.
-    pub(crate) forward: Option<Fact<()>>,
+    /// `broker.rollout.forward`, if it is set.
+    pub(crate) forward: Option<Fact<bool>>,
     /// The expected load.
     pub(crate) traffic: Fact<Traffic>,
     /// The existing PVC of each broker group that has one.

@@ -26,6 +26,11 @@ pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 pub(crate) const REBUILD_CONTAINER: &str = "rebuild";
 /// The init container of `agent.inImage`.
 pub(crate) const IMAGE_CHECK_CONTAINER: &str = "check-image";
+/// The init container that stops a Pod in another namespace, and its variable with the expected one.
+pub(crate) const NAMESPACE_CHECK_CONTAINER: &str = "rmq-namespace";
+pub(crate) const RENDERED_FOR_VARIABLE: &str = "RENDERED_FOR";
+/// The label by which a Job selects its Pods. Its value is the Job's name.
+pub(crate) const JOB_LABEL: &str = "rmq.dev/job";
 /// The volume with the toolbox's scripts.
 pub(crate) const SCRIPTS_VOLUME: &str = "rmq-scripts";
 

@@ -12,6 +12,9 @@ pub(crate) const CONFIG_SECRET: &str = include_str!("../../templates/config-secr
 /// The init container of `agent.inImage`.
 pub(crate) const IMAGE_CHECK: &str = include_str!("../../templates/check-image.sh");
 
+/// The init container of every Pod.
+pub(crate) const NAMESPACE_CHECK: &str = include_str!("../../templates/check-namespace.sh");
+
 /// Fails if a controller is hung, or has counted master epochs wrongly.
 ///
 /// Each controller derives epochs by counting the elections in the Raft log. If a controller is asked to apply an entry

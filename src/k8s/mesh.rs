@@ -4,6 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
+use super::json::Lookup;
+
 const ISTIO_INJECT: &str = "sidecar.istio.io/inject";
 const ISTIO_REVISION: &str = "istio.io/rev";
 
@@ -16,6 +20,38 @@ const OTHER_KEYS: [&str; 4] = [
 ];
 
 const ENABLING_VALUES: [&str; 7] = ["ambient", "enabled", "ingress", "on", "true", "y", "yes"];
+
+/// A label or annotation that keeps a Pod out of a mesh which its namespace enables.
+pub(crate) struct OptOut {
+    /// `labels` or `annotations`.
+    pub(crate) field: &'static str,
+    pub(crate) key: &'static str,
+    pub(crate) value: &'static str,
+}
+
+pub(crate) const OPT_OUTS: [OptOut; 3] = [
+    OptOut { field: "labels", key: ISTIO_INJECT, value: "false" },
+    OptOut { field: "labels", key: "istio.io/dataplane-mode", value: "none" },
+    OptOut { field: "annotations", key: "linkerd.io/inject", value: "disabled" },
+];
+
+/// Adds the opt-outs of the meshes about which the Pod's metadata says nothing.
+pub(crate) fn opt_out(labels: &mut BTreeMap<String, String>, annotations: &mut BTreeMap<String, String>) {
+    for OptOut { field, key, value } in OPT_OUTS {
+        let has_revision = key == ISTIO_INJECT && labels.contains_key(ISTIO_REVISION);
+        if !labels.contains_key(key) && !annotations.contains_key(key) && !has_revision {
+            let map = if field == "labels" { &mut *labels } else { &mut *annotations };
+            map.insert(key.to_owned(), value.to_owned());
+        }
+    }
+}
+
+/// Returns true if Istio or Linkerd has added a running Pod to its mesh.
+pub(crate) fn is_member(pod: &Value) -> bool {
+    let mut containers = pod.items("spec.containers").iter().chain(pod.items("spec.initContainers"));
+    containers.any(|container| matches!(container.text("name"), Some("istio-proxy" | "linkerd-proxy")))
+        || pod.annotation("ambient.istio.io/redirection") == Some("enabled")
+}
 
 /// Returns the key by which a Pod asks to join a mesh. Its namespace can also ask for that.
 pub(crate) fn injection_request(

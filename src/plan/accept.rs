@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `user/NAME`, `topic/NAME`, `group/NAME` | everything that happens to this ACL user, topic or consumer group |
 //! | `transient/PREFIX` | an added or removed prefix of `transientGroups` |
+//! | `expand/NAME` | larger PVCs of this StatefulSet |
 //! | `KIND/NAME/FIELD` | one changed field or config key of an object |
 //! | `KIND/NAME/SEVERITY-HASH`, `cluster/SEVERITY-HASH` | one effect that no single field causes; the hash is of its message |
 //!

@@ -61,7 +61,7 @@ impl EffectCollector {
                 self.result.not_assessed.push(note(change, reason, vec![name]));
             }
             Verdict::Harmful(mut effect) => {
-                if effect.accept.is_empty() {
+                if effect.accept.is_empty() && effect.severity != Severity::Rejected {
                     effect.accept.push(accept::name(object, &change, effect.severity.as_str(), &effect.message));
                 }
                 effect.changes.push(change);
@@ -81,11 +81,13 @@ impl EffectCollector {
     pub(super) fn add(&mut self, rank: Rank, object: &str, mut effect: Effect) {
         let changes = std::mem::take(&mut effect.changes);
         let mut names = std::mem::take(&mut effect.accept);
-        if effect.severity == Severity::Rejected {
-            names.clear();
-        } else if names.is_empty() {
+        if names.is_empty() && effect.severity != Severity::Rejected {
             names.push(accept::name(object, "", effect.severity.as_str(), &effect.message));
         }
+
+        // The help of a rejection that can be accepted has the commands for its object.
+        let is_expansion = effect.severity == Severity::Rejected && !names.is_empty();
+        let commands = if is_expansion { std::mem::take(&mut effect.help) } else { Vec::new() };
 
         let key = (effect.severity, effect.message.clone(), effect.guide);
         let entry_index = *self.index.entry(key).or_insert(self.entries.len());
@@ -95,6 +97,7 @@ impl EffectCollector {
         }
         let Some(entry) = self.entries.get_mut(entry_index) else { return };
         entry.names.extend(names);
+        entry.effect.help.extend(commands.into_iter().filter(|line| entry.listed.insert(line.to_string())));
         if !object.is_empty() && entry.listed.insert(object.to_owned()) {
             entry.effect.objects.push(object.to_owned());
         }

@@ -37,6 +37,9 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
 }
 
 fn assess_switch(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
+    if change.is_removal() && pair.new.component(Role::Broker).is_some() && pair.new.side.mentions(MEMBERS_OPTION) {
+        return harmful(Severity::Outage, msg!("Any Pod can now replicate the brokers' logs"));
+    }
     if change.is_removal() {
         let message = msg!("Any Pod can now change routes, start elections and copy the brokers' logs");
         return harmful(Severity::Outage, message);

@@ -95,10 +95,7 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
         {
             rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
-        "StatefulSet" if rejected.iter().all(is_pvc_size) => {
-            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs"))
-                .with_guide("grow-volume.md")
-        }
+
         "StatefulSet" | "Deployment" | "DaemonSet" if changes_spec_field("selector") => {
             rejection(msg!("Kubernetes will reject this: the selector of a workload is immutable")).help(msg!(
                 "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old \

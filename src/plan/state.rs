@@ -10,6 +10,7 @@ use crate::discovery::live::{self, NodeStatus};
 use crate::discovery::{Labels, Workload};
 use crate::k8s::admission::Pod;
 use crate::k8s::documents::Identity;
+use crate::k8s::mesh;
 use crate::yaml::Node;
 
 /// The resources whose requests are compared with the capacity of nodes.
@@ -37,6 +38,7 @@ pub(super) struct RunningPods {
     /// Can differ from the Pod template, because admission adds defaults and sidecars.
     pub(super) first: Pod,
     pub(super) count: u32,
+    pub(super) is_in_mesh: bool,
 }
 
 /// The state of a running cluster.
@@ -139,10 +141,10 @@ impl Status {
         let requests = RESOURCES.map(|resource| admitted.request(resource));
         let is_running = !matches!(pod.text("status.phase"), Some("Succeeded" | "Failed"));
         if let Some(owner) = owning_workload(pod).filter(|_| is_running && !pod.items("spec.containers").is_empty()) {
-            self.running_pods
-                .entry((live.namespace.clone(), owner))
-                .or_insert(RunningPods { first: admitted, count: 0 })
-                .count += 1;
+            let new = RunningPods { first: admitted, count: 0, is_in_mesh: false };
+            let pods = self.running_pods.entry((live.namespace.clone(), owner)).or_insert(new);
+            pods.count += 1;
+            pods.is_in_mesh |= mesh::is_member(pod);
         }
         if let Some(node) = node.clone().filter(|_| is_running) {
             for (total, amount) in self.requested.entry(node).or_default().iter_mut().zip(requests) {

@@ -165,7 +165,7 @@ impl Rendered {
         let prefix_length = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
         let Some(name_without_hash) = self.name.get(..prefix_length) else { return };
         let new_name = format!("{name_without_hash}{}", content_hash(&edit(&self.text)));
-        self.text = self.text.replacen(&self.name, &new_name, 1);
+        self.text = self.text.replace(&self.name, &new_name);
         self.name = new_name;
     }
 }
@@ -234,6 +234,7 @@ impl ObjectRenderer {
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();
+    lines.retain(|line| !line.starts_with(naming::JOB_LABEL));
     lines.sort_unstable();
     digest::hex(lines.join("\n").as_bytes()).chars().take(naming::CONTENT_HASH_LENGTH).collect()
 }

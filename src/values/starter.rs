@@ -112,10 +112,7 @@ pub fn starter(options: &Starter, zones: Option<u32>, profile: Profile) -> Strin
         Profile::Basic => writer.write_default("broker.persistence.size"),
         Profile::Production => writer.write_string("broker.persistence.size", "30Gi"),
     }
-    if profile == Profile::Production && options.mode == Mode::Controller {
-        writer.write_section("broker.rollout");
-        writer.write_field("", "broker.rollout.forward", "true");
-    }
+
     if options.mode == Mode::Controller && matches!(options.storage, Storage::Claim(_)) {
         writer.write_section("controller");
         writer.write_string("controller.size", "20Gi");

@@ -11,7 +11,7 @@ const DISABLED: &str = "agent: {enabled: false}\n";
 const STATIC_ACL: &str = "acl: {adminSecret: admin, sync: create}\n";
 const OPEN: &str = "acl: {enabled: false}\n";
 const SEPARATE: &str = "agent: {embed: false}\n";
-const FORWARD: &str = "broker: {rollout: {forward: true}}\n";
+const NO_FORWARD: &str = "broker: {rollout: {forward: false}}\n";
 const MODES: [&str; 6] = [
     "proxy: {enabled: true}\n",
     "external: {type: nodePort}\nnodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, \
@@ -147,11 +147,17 @@ fn no_patch_removes_a_jar_silently() {
 }
 
 #[test]
-fn forwarding_is_rendered_only_if_requested_and_tested() {
-    for (values, forwards) in
-        [("{}".to_owned(), false), (FORWARD.to_owned(), true), (format!("{FORWARD}version: 5.3.1"), false)]
-    {
-        let manifests = run(&["render"], &values).stdout;
+fn forwarding_is_rendered_wherever_it_helps() {
+    for (values, forwards) in [
+        ("{}", true),
+        ("broker: {replicas: 2, acknowledge: oneCopy}", true),
+        (NO_FORWARD, false),
+        ("broker: {replicas: 2}", false),
+        ("version: 5.3.1", false),
+    ] {
+        let output = run(&["render"], values);
+        let manifests = output.stdout;
+        assert!(!output.stderr.contains("RMQ418"), "{values}");
         assert!(manifests.contains("rmq-agent.jar=broker,election"), "{values}");
         assert_eq!(manifests.contains("=broker,election,forward"), forwards, "{values}");
     }
@@ -159,13 +165,13 @@ fn forwarding_is_rendered_only_if_requested_and_tested() {
 
 #[test]
 fn plan_judges_a_restart_by_the_pods_that_stop() {
-    let [changed, changed_forward] = ["", ", rollout: {forward: true}"]
+    let [changed, changed_forward] = [", rollout: {forward: false}", ""]
         .map(|rest| format!("broker: {{config: {{enablePropertyFilter: true}}{rest}}}"));
     for (old, new, clients, minutes) in [
-        ("{}", changed.as_str(), "see `broker.rollout.forward`", 2),
-        ("{}", FORWARD, "forwarding protects only later restarts", 2),
-        (FORWARD, changed_forward.as_str(), "their sends succeed", 4),
-        (FORWARD, "{}", "Forwarding ends", 4),
+        (NO_FORWARD, changed.as_str(), "see `broker.rollout.forward`", 2),
+        (NO_FORWARD, "{}", "forwarding protects only later restarts", 2),
+        ("{}", changed_forward.as_str(), "their sends succeed", 4),
+        ("{}", NO_FORWARD, "Forwarding ends", 4),
     ] {
         let text = plan(old, new).stdout.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(text.contains(clients) && text.contains(&format!("about {minutes} min")), "{text}");

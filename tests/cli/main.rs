@@ -40,6 +40,7 @@ mod markers;
 mod mirror;
 mod newer_version;
 mod no_object;
+mod operations;
 mod output_dir;
 mod pasted;
 mod patches;

@@ -42,7 +42,11 @@ fn shared_settings_reach_every_object_and_pod_but_no_selector() {
             assert_eq!(metadata["annotations"]["owner"], "shop", "{metadata}");
             assert!(object["kind"] != "Service" || spec["ipFamilyPolicy"] == "PreferDualStack", "{metadata}");
             let template = &spec["template"];
-            assert_eq!(spec.to_string().matches("part-of").count(), usize::from(template.is_object()), "{metadata}");
+            // The Job that generates the Secrets also passes the labels on to them.
+            let is_secrets_job =
+                object["kind"] == "Job" && metadata["labels"]["app.kubernetes.io/component"] == "secrets";
+            let uses = usize::from(template.is_object()) + usize::from(is_secrets_job);
+            assert_eq!(spec.to_string().matches("part-of").count(), uses, "{metadata}");
             if template.is_object() {
                 assert_eq!(template["metadata"]["labels"]["app.kubernetes.io/part-of"], "shop", "{metadata}");
                 assert_eq!(template["metadata"]["annotations"]["backup"], "daily", "{metadata}");

@@ -157,10 +157,10 @@ fn persistent_volumes_get_the_helm_keep_policy() {
     let count = |text: &str, needle: &str| text.matches(needle).count();
     let kept = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     let policies = count(&kept, "\n    helm.sh/resource-policy: keep\n");
-    // One volume for each of the three replicas in two broker groups. The three jars always have the policy.
-    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 9), "{kept}");
+    // One volume for each of the three replicas in two broker groups. The three jars and the brokers' config always have the policy.
+    assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 10), "{kept}");
     let without_helm = rmq(["post-render"]).stdin(cluster.replace(": Helm", ": rmq")).run().success();
-    assert_eq!(count(&without_helm, "resource-policy"), 3);
+    assert_eq!(count(&without_helm, "resource-policy"), 4);
 }
 
 #[test]

@@ -129,17 +129,23 @@ pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
     emit_warnings(session, pipeline::empty_input_warnings(&session.sources, inputs));
 }
 
-/// Reads the `-f` and `--set` inputs into the session. `limits` applies to the `-f` files.
-fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
-    let (mut results, mut diagnostics) = (Vec::new(), Diagnostics::new());
-    let mut paths = Vec::new();
-    for path in matches.get_many::<PathBuf>("values").into_iter().flatten() {
+/// Replaces each directory with the values files under it. Also returns the errors of unusable directories.
+pub(super) fn expand_directories<'a>(paths: impl Iterator<Item = &'a PathBuf>) -> (Vec<PathBuf>, Diagnostics) {
+    let (mut files, mut diagnostics) = (Vec::new(), Diagnostics::new());
+    for path in paths {
         match is_directory(path).then(|| io::values_files(path)) {
-            None => paths.push(path.clone()),
-            Some(Ok(files)) => paths.extend(files),
+            None => files.push(path.clone()),
+            Some(Ok(found)) => files.extend(found),
             Some(Err(error)) => diagnostics.extend(error),
         }
     }
+    (files, diagnostics)
+}
+
+/// Reads the `-f` and `--set` inputs into the session. `limits` applies to the `-f` files.
+fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
+    let mut results = Vec::new();
+    let (paths, mut diagnostics) = expand_directories(matches.get_many::<PathBuf>("values").into_iter().flatten());
     if paths.iter().filter(|path| is_stdin(path)).count() > 1 {
         let error = Diagnostic::error(
             code::CONTRADICTION,

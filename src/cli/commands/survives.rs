@@ -47,7 +47,11 @@ fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagno
     if files.iter().filter(|path| inputs::is_stdin(path)).count() > 1 {
         return inputs::load_values(matches, session);
     }
-    for path in &files {
+    let (paths, errors) = inputs::expand_directories(files.iter());
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    for path in &paths {
         let file = inputs::read_manifests_and_warn(session, path, inputs::CLUSTER_KINDS)?;
         session.inputs.push(Input::File(file));
     }

@@ -39,7 +39,7 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
         anti_affinity: input.field_fact("broker.antiAffinity", broker.anti_affinity),
         on_config_change: broker.rollout.on_config_change,
         coordinator_resources: resolve_resources(input, "broker.coordinator.resources", &broker.coordinator.resources),
-        forward: broker.rollout.forward.then(|| input.field_fact("broker.rollout.forward", ())),
+        forward: broker.rollout.forward.map(|is_on| input.field_fact("broker.rollout.forward", is_on)),
         traffic: input.multiline_fact("traffic", input.values.traffic.clone()),
         existing_claims: storage::existing_claims(input),
         rebuilds: BTreeMap::new(),

@@ -172,6 +172,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         acl: accounts::acl(&input, &release.name, *version, &mut diagnostics),
         tls: tls::tls(&input, &release, &mut diagnostics),
         acl_process: None,
+        lists_acl_users: input.loaded.is_set("acl.users"),
         generated_secrets: Vec::new(),
         allowed_clients: clients::allowed_clients(&input),
         ip_family_policy: loaded.is_set("ipFamilyPolicy").then_some(input.values.ip_family_policy),

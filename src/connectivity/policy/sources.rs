@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+use serde_json::json;
+
 use super::evaluate::{NAMESPACE_NAME_LABEL, selector_text};
 use crate::discovery::{Labels, Selector};
 use crate::k8s::cidr::Cidr;
@@ -76,6 +78,28 @@ impl<'a> Source<'a> {
             Some(text) => format!("namespace {text}"),
         };
         if pods.is_empty() { namespaces } else { format!("{namespaces}, Pods {pods}") }
+    }
+
+    /// Returns the source as an entry of `networkPolicy.clients`; `None` if no entry means the same.
+    pub(crate) fn to_client_entry(self, own_namespace: &str) -> Option<String> {
+        let labels = |selector: &Selector| selector.expressions.is_empty().then(|| json!(selector.labels));
+        let entry = match self {
+            Self::Any => return None,
+            Self::Block(cidr, []) => json!({"cidr": cidr}),
+            Self::Block(cidr, except) => json!({"cidr": cidr, "except": except}),
+            Self::Pods(namespaces, pods) => {
+                let mut entry = match namespaces {
+                    None => json!({"namespace": own_namespace}),
+                    Some(selector) if selector.labels.is_empty() => return None,
+                    Some(selector) => json!({"namespaceLabels": labels(selector)?}),
+                };
+                if let Some(pods) = pods.filter(|pods| !pods.labels.is_empty() || !pods.expressions.is_empty()) {
+                    entry.as_object_mut()?.insert("podLabels".to_owned(), labels(pods)?);
+                }
+                entry
+            }
+        };
+        Some(entry.to_string())
     }
 
     /// Returns a short identifier, such as `shop:app=web`; `None` for any source.

@@ -18,6 +18,7 @@ pub(crate) mod broker_name_changes;
 pub(crate) mod broker_name_clash;
 pub(crate) mod broker_value_type;
 pub(crate) mod claims_deleted;
+pub(crate) mod cleaner_missing;
 pub(crate) mod cleaner_unsupported;
 pub(crate) mod client_list_ineffective;
 pub(crate) mod clusters_mixed;
@@ -206,7 +207,7 @@ tables! {
         sync_waits_for_nobody modes_exclude raft_id member_address
         loopback_address inside_address node_port_differs host_network_names roles_behind_service proxy_address
         nobody_listens metrics_address no_http broker_address policy_blocks_port host_port_clash
-        store_shared store_not_writable
+        store_shared store_not_writable cleaner_missing
         acl_without_effect accounts_not_kept copies_open acl_file_unreadable
     }
 }

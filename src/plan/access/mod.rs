@@ -1,5 +1,6 @@
 //! Compares the access models of the old and the new manifests, and gives each difference a verdict.
 
+mod default_deny;
 mod entrances;
 pub(super) mod policies;
 mod protections;
@@ -94,7 +95,10 @@ impl Differences {
         let new = AccessModel::new(&comparison.new.inventory, &new_documents);
 
         let mut differences = Self::default();
-        differences.compare_endpoints(comparison, &old.endpoints(), &new.endpoints());
+        let (old_endpoints, new_endpoints) = (old.endpoints(), new.endpoints());
+        differences.compare_endpoints(comparison, &old_endpoints, &new_endpoints);
+        default_deny::assess(comparison, [&old_endpoints, &new_endpoints], &new_documents, &mut differences);
+        drop((old_endpoints, new_endpoints));
         users::compare_clusters(comparison, &old.users, &new.users, &mut differences);
         Self { users: [old.users, new.users], ..differences }
     }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::{AccessChange, Differences, Direction};
 use crate::access::{BROKER_FILE, Users, read_broker_file};
-use crate::cluster::acl_users::{DeclaredUser, DeclaredUsers, SUB};
+use crate::cluster::acl_users::{DEFAULT_USER, DeclaredUser, DeclaredUsers, SUB};
 use crate::diagnostic::{Message, msg};
 use crate::plan::comparison::{Comparison, ObjectPair};
 use crate::plan::diff::Change;
@@ -103,10 +103,24 @@ impl<'a> UserComparer<'a> {
         let modes = [self.old.declared.mode, self.new.declared.mode];
         let (old_users, new_users) = (&self.old.declared.users, &self.new.declared.users);
         for (name, user) in old_users.iter().filter(|(name, _)| !new_users.contains_key(*name)) {
-            let verdict = removal(modes);
+            let verdict = if self.new.declared.keeps_default && name == DEFAULT_USER {
+                (kept_default(), false)
+            } else {
+                removal(modes)
+            };
             for right in all_rights(user) {
                 self.add(differences, name, Direction::Lost, &right, verdict.clone());
             }
+        }
+
+        let stops_keeping = self.old.declared.keeps_default && !self.new.declared.keeps_default;
+        if stops_keeping && modes[1] >= SyncMode::Managed && !new_users.contains_key(DEFAULT_USER) {
+            let message = msg!("If the brokers still have the default user `app`, it is deleted");
+            differences.note(
+                self.object,
+                String::new(),
+                Effect::new(Severity::Clients, message).named("user/app").into(),
+            );
         }
 
         let no_rights = DeclaredUser::default();
@@ -287,6 +301,11 @@ pub(in crate::plan) fn removal(modes: [SyncMode; 2]) -> (Effect, bool) {
             (ineffective_revocation(message), false)
         }
     }
+}
+
+fn kept_default() -> Effect {
+    let message = msg!("The user `app` keeps its access, although the values no longer declare it");
+    Effect::new(Severity::Outage, message).help(msg!("List it in `acl.users`. To delete it, set `acl.users: []`"))
 }
 
 fn loss(is_followed: bool) -> Effect {

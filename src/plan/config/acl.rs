@@ -40,7 +40,11 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
             verdicts.push((format!("~ user {name}: secretKey"), changed_password(is_imported)));
         }
     }
-    verdicts.extend(compare_files([old_users, new_users].map(|users| DeclaredUsers { mode, users })));
+    verdicts.extend(compare_files([old_users, new_users].map(|users| DeclaredUsers {
+        mode,
+        users,
+        keeps_default: false,
+    })));
     if old.other_fields != new.other_fields {
         verdicts.push(("~ globalWhiteRemoteAddresses".to_owned(), NOT_ASSESSED));
     }

@@ -3,11 +3,11 @@
 use crate::cluster::access_control::ENFORCING_LABEL;
 use crate::diagnostic::msg;
 use crate::k8s::{pruning, schema};
-use crate::plan::Severity;
 use crate::plan::comparison::ObjectPair;
 use crate::plan::json::Lookup;
 use crate::plan::related::required_objects;
 use crate::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
+use crate::plan::{Severity, mesh};
 
 /// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
 const DESCRIPTIVE_KEY_PREFIXES: [&str; 25] = [
@@ -137,6 +137,12 @@ pub(in crate::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&str]) -> V
 pub(in crate::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str]) -> Verdict {
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
+    if let [field, key] = path
+        && !is_selected(key)
+        && let Some(verdict) = mesh::assess_opt_out(pair, field, key)
+    {
+        return verdict;
+    }
     match path {
         // The `exposure` module compares what the policies admit to the old and to the new Pods.
         ["labels", key] if *key == ENFORCING_LABEL.0 && pair.is_rendered_by_rmq() => Verdict::Covered,

@@ -16,7 +16,7 @@ use super::json::Lookup;
 use super::side::Object;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if};
 use super::{Effect, Severity};
-use crate::cluster::naming::{IMAGE_CHECK_CONTAINER, TOPIC_SYNC};
+use crate::cluster::naming::{IMAGE_CHECK_CONTAINER, NAMESPACE_CHECK_CONTAINER, TOPIC_SYNC};
 use crate::cluster::scripts;
 use crate::diagnostic::{Message, msg};
 use crate::discovery::agent;
@@ -43,7 +43,7 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
 
 pub(super) fn has_only_rendered_init_containers(pod: &Value) -> bool {
     let mut names = pod.items("initContainers").iter().map(|container| container.text("name"));
-    names.all(|name| matches!(name, Some("credentials" | IMAGE_CHECK_CONTAINER)))
+    names.all(|name| matches!(name, Some("credentials" | IMAGE_CHECK_CONTAINER | NAMESPACE_CHECK_CONTAINER)))
 }
 
 /// Returns true for the Deployment that applies each change of the topics and groups.

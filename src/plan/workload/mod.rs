@@ -21,7 +21,7 @@ use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use super::{Effect, Severity, autoscaling, config, rejection, retention};
+use super::{Effect, Severity, autoscaling, config, expansion, rejection, retention};
 use crate::diagnostic::msg;
 use crate::discovery::Workload;
 pub(super) use jvm::is_tls_switched;
@@ -84,7 +84,13 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     let (template_changes, other_changes): (Vec<&Change<'_>>, Vec<_>) =
         changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
     let mut verdicts = assess_fields(&context, &template_changes, &other_changes);
-    let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
+    // An expansion can be accepted, so the other changes of the workload need their own verdicts.
+    let expansion = expansion::assess(pair, &rejected);
+    let rejection =
+        (!rejected.is_empty() && expansion.is_none()).then(|| rejection::describe_rejection(pair, &rejected));
+    if let Some(effect) = expansion {
+        collector.add(Rank::Direct, &label, effect);
+    }
     if let Some(mut effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
         transition.rejected_workloads.insert(new.place.document);
         // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.

@@ -4,6 +4,8 @@ use serde_json::Value;
 
 use super::storage::StoreChange;
 use super::{Context, container, jvm, path_in_pod_template, placement};
+use crate::cluster::naming::NAMESPACE_CHECK_CONTAINER;
+use crate::cluster::scripts;
 use crate::diagnostic::msg;
 use crate::discovery::Image;
 use crate::discovery::agent::disabled_tasks;
@@ -52,6 +54,15 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             assess_coordinator(context, name)
         }
         ["initContainers", "credentials"] if is_rendered => reported_elsewhere_if(context.pair.is_acl_switched()),
+        ["initContainers", NAMESPACE_CHECK_CONTAINER] if is_rendered && change.is_addition() => {
+            let runs_check = change
+                .new
+                .items("args")
+                .first()
+                .and_then(Value::as_str)
+                .is_some_and(|script| script.replace("$$", "$") == scripts::NAMESPACE_CHECK);
+            harmless_if(runs_check, "it only stops a copy of the Pod in another namespace")
+        }
         // The only effect of the `join` init container is to block a broker whose name is already in use. The effect of
         // this change is reported for `namesrvAddr`.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {

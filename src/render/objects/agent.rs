@@ -52,17 +52,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 
 /// Returns the metadata of a ConfigMap with a jar from `agent/`. The annotations say how to verify the jar.
 pub(super) fn jar_metadata(cluster: &Cluster, name: String, sha256: &str) -> Metadata {
-    let mut meta = Metadata::new(cluster, Component::Shared, name);
+    let mut meta = Metadata::new(cluster, Component::Shared, name).outlasting_rollout();
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", sha256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
-    // Pods mount the old ConfigMap until their sync wave replaces them.
-    pruning::add_sync_option(&mut meta.annotations, pruning::PRUNE_LAST_OPTION);
-    // Helm and Flux delete before the rollout ends, and a Pod mounts its ConfigMaps again after a node reboot.
-    let (key, value) = pruning::HELM_KEEP;
-    meta.annotations.insert(key.to_owned(), value.to_owned());
-    if cluster.embeds_jars() {
-        pruning::keep_from_flux(&mut meta.annotations);
-    } else {
+    if !cluster.embeds_jars() {
+        meta.annotations.remove(pruning::FLUX_KEEP.0);
         meta.annotations.insert(naming::SEPARATE_JAR_ANNOTATION.to_owned(), "true".to_owned());
     }
     meta

@@ -70,7 +70,8 @@ fn render_group(
         broker_configs.for_each(|file| file.text.push_str(&line));
     }
     files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
-    renderer.emit(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
+    let meta = Metadata::new(cluster, component, config_map_name(cluster, name)).outlasting_rollout();
+    renderer.emit(network::config_map(meta, files)?)?;
     renderer.emit(network::headless_service(
         cluster,
         component,

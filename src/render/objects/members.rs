@@ -34,7 +34,8 @@ pub(super) fn controller_option(cluster: &Cluster) -> Option<String> {
 
 /// Returns the JVM option of a group's brokers, which replicate only among themselves.
 pub(super) fn broker_option(cluster: &Cluster, group: &BrokerGroup) -> Option<String> {
-    service_option(cluster, MEMBERS_OPTION, &naming::headless(&group.stateful_set))
+    let is_open = cluster.values.acl.open_replication;
+    service_option(cluster, MEMBERS_OPTION, &naming::headless(&group.stateful_set)).filter(|_| !is_open)
 }
 
 /// Returns the JVM options of the name servers.

@@ -43,6 +43,15 @@ impl Metadata {
         Self::with_annotations(cluster, component, name, wave_annotation(last_sync_wave(cluster)))
     }
 
+    /// Keeps a ConfigMap that a change can rename. Old Pods mount it again after a restart, until their rollout ends.
+    pub(super) fn outlasting_rollout(mut self) -> Self {
+        pruning::add_sync_option(&mut self.annotations, pruning::PRUNE_LAST_OPTION);
+        let (key, value) = pruning::HELM_KEEP;
+        self.annotations.insert(key.to_owned(), value.to_owned());
+        pruning::keep_from_flux(&mut self.annotations);
+        self
+    }
+
     /// Adds labels by which other tools select the object.
     pub(super) fn with_labels(mut self, labels: &StringMap) -> Self {
         self.labels.extend(labels.clone());

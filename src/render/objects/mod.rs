@@ -19,6 +19,7 @@ mod members;
 mod metadata;
 mod metrics;
 mod monitoring;
+mod namespace_check;
 mod namesrv;
 mod network;
 mod placement;

@@ -21,12 +21,13 @@ pub(super) fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Va
     mapping([("podAntiAffinity", mapping([rule]))])
 }
 
-/// Returns the topology spread constraint that spreads the selected Pods across zones, if the values set `zones`.
+/// Returns the topology spread constraint that spreads the selected Pods across zones. It is only a preference
+/// unless the values set `zones`.
 ///
 /// Without `minDomains`, the scheduler counts only the zones that currently have a node. It would put two replicas into
 /// one zone, where their volumes then stay, instead of waiting for the cluster autoscaler.
 pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml::Value> {
-    let zones = process.zones.as_ref()?;
+    let Some(zones) = &process.zones else { return preferred_zone_spread(process, selector) };
     let is_proxy = process.role == Role::Proxy;
     let min_domains = if is_proxy { zones_for_proxies(zones.value) } else { zones.value };
     let mut fields = vec![
@@ -43,6 +44,20 @@ pub(super) fn zone_spread(process: &Process, selector: StringMap) -> Option<yaml
         fields.push(("nodeTaintsPolicy", "Honor".into()));
     }
     Some(mapping(fields))
+}
+
+/// Kubernetes rejects two equal kinds of constraint, so one of the user's replaces this one.
+fn preferred_zone_spread(process: &Process, selector: StringMap) -> Option<yaml::Value> {
+    let is_server = matches!(process.role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
+    let mut keys = process.workload.topology_spread.iter().filter_map(|constraint| constraint.get("topologyKey"));
+    (is_server && keys.all(|key| key.as_str() != Some(ZONE_LABEL))).then(|| {
+        mapping([
+            ("maxSkew", yaml::Value::Int(1)),
+            ("topologyKey", ZONE_LABEL.into()),
+            ("whenUnsatisfiable", "ScheduleAnyway".into()),
+            ("labelSelector", label_selector(selector)),
+        ])
+    })
 }
 
 fn label_selector(labels: StringMap) -> yaml::Value {

@@ -10,8 +10,9 @@ use super::probe::{ProbeHandlers, ProbeTimings, exec_action, placeholder, probe}
 use super::resources::{init_resources, resources};
 use super::{acl_provider, agent, credentials, joined, members, metrics, placement, tls, toolbox, wait_for_dns};
 use crate::cluster::access_control::ENFORCING_LABEL;
-use crate::cluster::naming::NO_AGENT_ANNOTATION;
+use crate::cluster::naming::{JOB_LABEL, NO_AGENT_ANNOTATION};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Process, Role};
+use crate::k8s::mesh;
 use crate::k8s::view::escape_dollars;
 use crate::render::Component;
 use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
@@ -59,6 +60,14 @@ impl<'a> PodSettings<'a> {
     }
 }
 
+/// Returns the labels and the selector of a Job's Pods.
+///
+/// Kubernetes would generate a selector, and then reject a replacement without it, as by `helm upgrade --force`.
+pub(super) fn job_labels(mut labels: StringMap, job: &str) -> (StringMap, Value) {
+    labels.insert(JOB_LABEL.to_owned(), job.to_owned());
+    (labels, string_map_subtree([(JOB_LABEL, job)]))
+}
+
 /// Returns the context of `_pod.yaml.j2`.
 pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
     let workload = &settings.process.workload;
@@ -73,6 +82,10 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     }
     annotations.extend(workload.pod_annotations.clone());
     annotations.extend(settings.annotations);
+    // A mesh's proxy hides the addresses by which these servers know each other.
+    if cluster.is_enforcing(settings.process.role) && settings.process.role != Role::Proxy {
+        mesh::opt_out(&mut labels, &mut annotations);
+    }
     let is_broker = matches!(settings.component, Component::Broker(_));
     if !cluster.has_agent()
         && ((is_broker && cluster.has_master_and_replicas() && cluster.version.is_v5())
@@ -91,6 +104,8 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
     let init_containers = init_containers.chain(metrics::init_container(cluster, settings.process));
     let init_containers = init_containers.chain(yaml_values(&workload.init_containers));
+    // Users' JSON patches address the earlier containers by index. None of `rmq`'s writes to a server.
+    let init_containers = init_containers.chain([super::namespace_check::init_container(cluster)]);
     // The rebuild comes last, because a user's init container can restore the store.
     let init_containers = init_containers.chain(super::rebuild::init_container(cluster, settings.component));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));

@@ -45,7 +45,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let mut files = vec![settings, logback::render_config_file(cluster, Role::Proxy, renderer)?];
     let checksum = network::checksum_annotation(&files);
     files.extend(cluster.has_agent().then(|| agent::probe_wrapper_script(cluster, Role::Proxy, "proxy.sh")));
-    renderer.emit(network::config_map(Metadata::new(cluster, COMPONENT, config_map_name(cluster)), files)?)?;
+    let meta = Metadata::new(cluster, COMPONENT, config_map_name(cluster)).outlasting_rollout();
+    renderer.emit(network::config_map(meta, files)?)?;
     renderer.emit(service(cluster, proxies))?;
     routes::render(cluster, &backend(cluster), &cluster.proxy_publications(), renderer)?;
     renderer.emit(deployment(cluster, proxies, checksum))?;

@@ -6,7 +6,7 @@
 use minijinja::context;
 
 use super::acl_sync::labels;
-use super::metadata::{Metadata, string_map_subtree};
+use super::metadata::{Metadata, pod_labels, string_map_subtree};
 use super::pod::{self, ContainerSettings, Env, PodSettings};
 use super::{ObjectRenderer, agent, java, object, workload_object};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
@@ -17,15 +17,17 @@ use crate::values::{ConsumerGroup, Topic, TopicAccess};
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
     renderer.emit_job(|content_hash| {
-        let settings = PodSettings { grace_period: 1, is_job: true, ..PodSettings::new(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
+        let settings = PodSettings { grace_period: 1, is_job: true, ..PodSettings::new(&topics.process) };
+        let (labels, job_selector) = pod::job_labels(pod_labels(cluster, settings.component), &name);
+        let settings = PodSettings { selector: Some(labels), ..settings };
         workload_object(
             "topics-job.yaml.j2",
             cluster,
             name,
             settings,
             container(cluster, topics, "topics"),
-            context! {},
+            context! { job_selector },
         )
     })?;
     if !cluster.has_agent() {

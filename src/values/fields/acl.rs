@@ -70,6 +70,10 @@ section! {
         "Whether servers check requests. Set it to false only while you enable ACL on a running cluster: see \
          docs/security.md.",
         "服务端是否检查请求。仅在为运行中的集群启用 ACL 期间设为 false：见 docs/zh/security.md。";
+    "openReplication" open_replication: bool = Kind::Switch(false),
+        "Whether the brokers' replication port admits every source. Set it only if the network translates Pod \
+         addresses, because any Pod can then read all messages: see docs/security.md.",
+        "Broker 的复制端口是否接受任何来源。仅在网络会转换 Pod 地址时设置，因为此后任何 Pod 都能读取全部消息：见 docs/zh/security.md。";
     "sync" sync: SyncMode = Kind::Choice { default: "managed", words: SyncMode::NAMES },
         "How far brokers follow `users`. `managed` applies changed rules and passwords, and deletes the users that you \
          remove. `prune` also deletes users made by hand, and `update` deletes none. `create` only creates missing \

@@ -182,10 +182,12 @@ section! {
         "What happens when the broker config changes. `restart`: a rolling restart. `manual`: you restart the brokers \
          yourself. Apply changes only while all brokers are ready.",
         "配置变化时，`restart` 逐个重启 Broker，`manual` 由你自行重启。请在所有 Broker 就绪时部署改动。";
-    "forward" forward: bool = Kind::Switch(false),
+    "forward" forward: Option<bool> = Kind::OptionalSwitch,
         "Whether a stopping master forwards requests to its successor, so that clients with default settings see no \
-         failed send. Each master then takes about a minute to stop. Needs `mode: controller` and the agent.",
-        "正在停止的主 Broker 是否把请求转发给新的主 Broker，使默认配置的客户端不出现发送失败。启用后，主 Broker 约需一分钟才会停止。需要 `mode: controller` 和 agent。";
+         failed send. Each master then takes about a minute to stop. If unset, it is on in `controller` mode with the \
+         agent, from RocketMQ 5.5.0 on, if the other brokers can accept messages without the stopping one.",
+        "正在停止的主 Broker 是否把请求转发给新的主 Broker，使默认配置的客户端不出现发送失败。启用后，主 Broker 约需一分钟才会停止。\
+         未设置时，在 RocketMQ 5.5.0 及以上、带 agent 的 `controller` 模式下启用，前提是其余 Broker 足以继续接收消息。";
 }
 
 section! {

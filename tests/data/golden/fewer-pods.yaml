@@ -205,8 +205,11 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: f8aa4944acfc97dcb58d5a8f381c20e1
     spec:
       serviceAccountName: rocketmq
@@ -230,6 +233,53 @@ spec:
                 app.kubernetes.io/component: namesrv
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: namesrv
         image: apache/rocketmq:5.5.0
@@ -551,12 +601,17 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-secrets-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: secrets
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-secrets-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -574,6 +629,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: secrets
         image: apache/rocketmq:5.5.0
@@ -588,8 +681,8 @@ spec:
         env:
         - name: TZ
           value: UTC
-        - name: RELEASE
-          value: rocketmq
+        - name: METADATA
+          value: "{\"annotations\":{},\"labels\":{\"rmq.dev/generated-for\":\"rocketmq\"}}"
         - name: CLUSTER_DOMAIN
           value: cluster.local
         - name: BROKERS
@@ -622,6 +715,9 @@ spec:
         - name: rmq-administrator
           mountPath: /run/rmq-administrator
           readOnly: true
+        - name: rmq-secrets
+          mountPath: /run/rmq-secrets
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -637,6 +733,21 @@ spec:
         secret:
           secretName: rocketmq-admin
           optional: true
+      - name: rmq-secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-user-app/username
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-admin/username
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -652,7 +763,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "2"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-0.conf: |
     brokerClusterName=DefaultCluster
@@ -949,17 +1063,20 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: controller
+        sidecar.istio.io/inject: "false"
       annotations:
         kubectl.kubernetes.io/default-container: broker
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: "8039eb0dc13406329d78a5a979b2edbe"
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 120
+      terminationGracePeriodSeconds: 210
       securityContext:
         runAsNonRoot: true
         runAsUser: 3000
@@ -978,6 +1095,16 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0
@@ -1058,6 +1185,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1080,7 +1244,7 @@ spec:
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
         - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
-        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -1427,6 +1591,44 @@ spec:
                   app.kubernetes.io/component: console
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: console
         image: apacherocketmq/rocketmq-dashboard:2.1.0
@@ -1729,6 +1931,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -1820,12 +2059,17 @@ metadata:
     argocd.argoproj.io/sync-wave: "3"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-topics-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-topics-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -1920,6 +2164,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2119,6 +2400,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2348,6 +2666,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: acl-sync
         image: apache/rocketmq:5.5.0

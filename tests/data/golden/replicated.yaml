@@ -139,8 +139,11 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: f31be0e18b8c0d5ecf1817a1fd5811a1
     spec:
       serviceAccountName: rocketmq
@@ -166,6 +169,53 @@ spec:
                   app.kubernetes.io/component: namesrv
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: namesrv
         image: apache/rocketmq:5.5.0
@@ -441,12 +491,17 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-secrets-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: secrets
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-secrets-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -464,6 +519,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: secrets
         image: apache/rocketmq:5.5.0
@@ -478,8 +571,8 @@ spec:
         env:
         - name: TZ
           value: UTC
-        - name: RELEASE
-          value: rocketmq
+        - name: METADATA
+          value: "{\"annotations\":{},\"labels\":{\"rmq.dev/generated-for\":\"rocketmq\"}}"
         - name: CLUSTER_DOMAIN
           value: cluster.local
         - name: BROKERS
@@ -512,6 +605,9 @@ spec:
         - name: rmq-administrator
           mountPath: /run/rmq-administrator
           readOnly: true
+        - name: rmq-secrets
+          mountPath: /run/rmq-secrets
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -527,6 +623,21 @@ spec:
         secret:
           secretName: rocketmq-admin
           optional: true
+      - name: rmq-secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-user-app/username
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-admin/username
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -542,7 +653,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "2"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-0.conf: |
     brokerClusterName=DefaultCluster
@@ -809,11 +923,14 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: replicated
+        sidecar.istio.io/inject: "false"
       annotations:
         kubectl.kubernetes.io/default-container: broker
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: c3563dfdb6b9d5f4519a37b36d917580
     spec:
       serviceAccountName: rocketmq
@@ -838,6 +955,16 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0
@@ -918,6 +1045,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1177,7 +1341,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "1"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "3"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-g1-0.conf: |
     brokerClusterName=DefaultCluster
@@ -1444,11 +1611,14 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "1"
         rmq.dev/mode: replicated
+        sidecar.istio.io/inject: "false"
       annotations:
         kubectl.kubernetes.io/default-container: broker
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: "08fe915fed406e773e94444ccbe12ac1"
     spec:
       serviceAccountName: rocketmq
@@ -1473,6 +1643,16 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "1"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "1"
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0
@@ -1553,6 +1733,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1915,6 +2132,44 @@ spec:
                   app.kubernetes.io/component: console
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: console
         image: apacherocketmq/rocketmq-dashboard:2.1.0
@@ -2219,6 +2474,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -2328,12 +2620,17 @@ metadata:
     argocd.argoproj.io/sync-wave: "4"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-topics-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-topics-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -2428,6 +2725,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2627,6 +2961,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2856,6 +3227,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: acl-sync
         image: apache/rocketmq:5.5.0

@@ -139,8 +139,11 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: f31be0e18b8c0d5ecf1817a1fd5811a1
     spec:
       serviceAccountName: rocketmq
@@ -166,6 +169,53 @@ spec:
                   app.kubernetes.io/component: namesrv
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: namesrv
         image: apache/rocketmq:5.5.0
@@ -441,12 +491,17 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-secrets-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: secrets
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-secrets-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -464,6 +519,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: secrets
         image: apache/rocketmq:5.5.0
@@ -478,8 +571,8 @@ spec:
         env:
         - name: TZ
           value: UTC
-        - name: RELEASE
-          value: rocketmq
+        - name: METADATA
+          value: "{\"annotations\":{},\"labels\":{\"rmq.dev/generated-for\":\"rocketmq\"}}"
         - name: CLUSTER_DOMAIN
           value: cluster.local
         - name: BROKERS
@@ -512,6 +605,9 @@ spec:
         - name: rmq-administrator
           mountPath: /run/rmq-administrator
           readOnly: true
+        - name: rmq-secrets
+          mountPath: /run/rmq-secrets
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -527,6 +623,21 @@ spec:
         secret:
           secretName: rocketmq-admin
           optional: true
+      - name: rmq-secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-user-app/username
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-admin/username
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -542,7 +653,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "2"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-0.conf: |
     brokerClusterName=DefaultCluster
@@ -699,10 +813,13 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: standalone
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: "786ff6e1772d3926c9d42ad4d239ec3e"
     spec:
       serviceAccountName: rocketmq
@@ -727,6 +844,16 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0
@@ -807,6 +934,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -997,7 +1161,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "1"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "3"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-g1-0.conf: |
     brokerClusterName=DefaultCluster
@@ -1154,10 +1321,13 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "1"
         rmq.dev/mode: standalone
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: "8d7f438b47ee07062bee4f4e5a1826a9"
     spec:
       serviceAccountName: rocketmq
@@ -1182,6 +1352,16 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "1"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "1"
       initContainers:
       - name: credentials
         image: apache/rocketmq:5.5.0
@@ -1262,6 +1442,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1555,6 +1772,44 @@ spec:
                   app.kubernetes.io/component: console
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: console
         image: apacherocketmq/rocketmq-dashboard:2.1.0
@@ -1859,6 +2114,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -1968,12 +2260,17 @@ metadata:
     argocd.argoproj.io/sync-wave: "4"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-topics-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-topics-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -2068,6 +2365,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2267,6 +2601,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2496,6 +2867,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: acl-sync
         image: apache/rocketmq:5.5.0

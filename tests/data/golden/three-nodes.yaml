@@ -231,6 +231,53 @@ spec:
                   app.kubernetes.io/component: namesrv
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: namesrv
         image: apache/rocketmq:4.9.7
@@ -419,7 +466,10 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "2"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-0.conf: |
     brokerClusterName=DefaultCluster
@@ -907,6 +957,54 @@ spec:
                 app.kubernetes.io/instance: rocketmq
                 app.kubernetes.io/name: rocketmq
                 rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:4.9.7
@@ -1186,6 +1284,44 @@ spec:
                   app.kubernetes.io/component: console
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: console
         image: apacherocketmq/rocketmq-dashboard:1.0.0
@@ -1433,6 +1569,43 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: exporter
         image: sawyerlan/rocketmq-exporter:0.0.2
@@ -1591,6 +1764,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -1664,12 +1875,17 @@ metadata:
     argocd.argoproj.io/sync-wave: "3"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-topics-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-topics-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -1687,6 +1903,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:4.9.7
@@ -1792,6 +2046,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:4.9.7
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:4.9.7

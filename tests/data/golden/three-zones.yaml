@@ -141,8 +141,11 @@ spec:
         app.kubernetes.io/component: namesrv
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: fc7ce1e1cb3fd593e19dd689f8f077b8
     spec:
       serviceAccountName: rocketmq
@@ -178,6 +181,44 @@ spec:
             app.kubernetes.io/component: namesrv
             app.kubernetes.io/instance: rocketmq
             app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: namesrv
         image: apache/rocketmq:5.5.0
@@ -470,8 +511,11 @@ spec:
         app.kubernetes.io/component: controller
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
+        sidecar.istio.io/inject: "false"
       annotations:
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: e22b0878ba302fe35432f818cd03f3f5
     spec:
       serviceAccountName: rocketmq
@@ -505,6 +549,44 @@ spec:
             app.kubernetes.io/component: controller
             app.kubernetes.io/instance: rocketmq
             app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: controller
         image: apache/rocketmq:5.5.0
@@ -817,12 +899,17 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-secrets-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: secrets
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-secrets-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -840,6 +927,44 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: secrets
         image: apache/rocketmq:5.5.0
@@ -854,8 +979,8 @@ spec:
         env:
         - name: TZ
           value: UTC
-        - name: RELEASE
-          value: rocketmq
+        - name: METADATA
+          value: "{\"annotations\":{},\"labels\":{\"rmq.dev/generated-for\":\"rocketmq\"}}"
         - name: CLUSTER_DOMAIN
           value: cluster.local
         - name: BROKERS
@@ -888,6 +1013,9 @@ spec:
         - name: rmq-administrator
           mountPath: /run/rmq-administrator
           readOnly: true
+        - name: rmq-secrets
+          mountPath: /run/rmq-secrets
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir:
@@ -903,6 +1031,21 @@ spec:
         secret:
           secretName: rocketmq-admin
           optional: true
+      - name: rmq-secrets
+        projected:
+          sources:
+          - secret:
+              name: rocketmq-user-app
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-user-app/username
+          - secret:
+              name: rocketmq-admin
+              optional: true
+              items:
+              - key: username
+                path: rocketmq-admin/username
 ---
 # Source: rmq/templates/config.yaml.j2
 apiVersion: v1
@@ -918,7 +1061,10 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
     rmq.dev/group: "0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "2"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rocketmq-broker-0.conf: |
     brokerClusterName=DefaultCluster
@@ -1218,17 +1364,20 @@ spec:
         app.kubernetes.io/component: broker
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        istio.io/dataplane-mode: none
         rmq.dev/acl: enforced
         rmq.dev/group: "0"
         rmq.dev/mode: controller
+        sidecar.istio.io/inject: "false"
       annotations:
         kubectl.kubernetes.io/default-container: broker
+        linkerd.io/inject: disabled
         rmq.dev/config-checksum: c0af68adaa611ce7099d57d3145d2e38
     spec:
       serviceAccountName: rocketmq
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 120
+      terminationGracePeriodSeconds: 210
       securityContext:
         runAsNonRoot: true
         runAsUser: 3000
@@ -1338,6 +1487,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: broker
         image: apache/rocketmq:5.5.0
@@ -1360,7 +1546,7 @@ spec:
         - "-Drmq.acl.firstGroup=rocketmq-broker"
         - "-Drmq.members=rocketmq-broker-headless.default.svc.cluster.local"
         - "-Drmq.firstBrokers=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local:10911,rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local:10911"
-        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election,forward"
         - "-cp"
         - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
         - org.apache.rocketmq.broker.BrokerStartup
@@ -1603,7 +1789,10 @@ metadata:
     app.kubernetes.io/name: rocketmq
     app.kubernetes.io/version: "5.5.0"
   annotations:
+    argocd.argoproj.io/sync-options: "PruneLast=true"
     argocd.argoproj.io/sync-wave: "3"
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 data:
   rmq-proxy.json: |
     {
@@ -1854,6 +2043,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: proxy
         image: apache/rocketmq:5.5.0
@@ -2131,6 +2357,44 @@ spec:
                   app.kubernetes.io/component: console
                   app.kubernetes.io/instance: rocketmq
                   app.kubernetes.io/name: rocketmq
+      initContainers:
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: console
         image: apacherocketmq/rocketmq-dashboard:2.1.0
@@ -2433,6 +2697,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
@@ -2526,12 +2827,17 @@ metadata:
     argocd.argoproj.io/sync-wave: "3"
 spec:
   backoffLimit: 6
+  manualSelector: true
+  selector:
+    matchLabels:
+      rmq.dev/job: rocketmq-topics-000000
   template:
     metadata:
       labels:
         app.kubernetes.io/component: topics
         app.kubernetes.io/instance: rocketmq
         app.kubernetes.io/name: rocketmq
+        rmq.dev/job: rocketmq-topics-000000
       annotations:
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         sidecar.istio.io/nativeSidecar: "true"
@@ -2626,6 +2932,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -2825,6 +3168,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: topics
         image: apache/rocketmq:5.5.0
@@ -3054,6 +3434,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: acl-sync
         image: apache/rocketmq:5.5.0

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-bb8671
+  name: rocketmq-smoke-test-aa49a2
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -117,6 +117,43 @@ spec:
           readOnly: true
         - name: credentials
           mountPath: /run/rocketmq
+      - name: rmq-namespace
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - "-c"
+        args:
+        - |
+          # Stops a copy of this Pod in another namespace, whose addresses would still lead to the original cluster.
+          [[ $POD_NAMESPACE == "$RENDERED_FOR" ]] && exit
+          echo "rmq: this Pod was rendered for the namespace $RENDERED_FOR, and would change the cluster there. Render the values again with '-n $POD_NAMESPACE', and apply them: see docs/guides/backup.md." |
+            tee /dev/termination-log
+          exit 1
+        env:
+        - name: RENDERED_FOR
+          value: default
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        resources:
+          requests:
+            cpu: 10m
+            memory: 32Mi
+          limits:
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts: []
       containers:
       - name: smoke-test
         image: apache/rocketmq:5.5.0

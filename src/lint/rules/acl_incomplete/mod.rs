@@ -20,6 +20,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         let warning = acl.warning(CODE, "`acl.enforce` is false: servers accept clients without credentials");
         return diagnostics.push(warning.help("remove `acl.enforce` as soon as every Pod has restarted with ACL"));
     }
+    if acl.open_replication {
+        let warning =
+            acl.warning(CODE, "`acl.openReplication` is true: any Pod that reaches a broker can read all messages");
+        diagnostics.push(
+            warning.help("stop the network from translating Pod addresses, and remove this key; see docs/security.md"),
+        );
+    }
     for key in ["authenticationEnabled", "authorizationEnabled"] {
         if cluster.brokers.config_switch(key) == Some(false)
             && let Some(entry) = cluster.brokers.config_entry(key)

@@ -3,7 +3,7 @@
 use super::{ModelCheck, Rule};
 use crate::cluster::Cluster;
 use crate::diagnostic::{Code, Diagnostics, Edit, msg};
-use crate::values::{Acknowledge, Mode};
+use crate::values::Mode;
 
 pub(crate) const CODE: Code = Code { number: 418, name: "forwarding-unavailable" };
 
@@ -16,8 +16,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let Some(forward) = cluster.brokers.forward.as_ref() else { return };
-    let needed_replicas = if *cluster.brokers.acknowledge == Acknowledge::OneCopy { 2 } else { 3 };
+    let Some(forward) = cluster.brokers.forward.as_ref().filter(|forward| forward.value) else { return };
+    let needed_replicas = cluster.replicas_for_forwarding();
     let (finding, remedy) = if *cluster.mode != Mode::Controller {
         let message =
             msg!("`broker.rollout.forward` needs controllers, and `mode: {}` has none", cluster.mode.as_str());

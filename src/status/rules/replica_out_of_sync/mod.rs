@@ -9,6 +9,9 @@ use crate::status::topology::{Group, Topology};
 
 pub(super) const CODE: Code = Code { number: 803, name: "replica-out-of-sync" };
 
+/// The config key in which the agent publishes the last source that it denied.
+const DENIED_KEY: &str = "rmqDeniedReplica";
+
 /// Brokers delete old messages independently, a batch of files at a time.
 const DELETION_TOLERANCE_SECONDS: u64 = 3600;
 
@@ -18,6 +21,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
         return;
     }
     for group in topology.groups.values() {
+        check_denied_replicas(topology, group, outcome);
         let Some(master) = group.master() else {
             outcome.unknown(msg!("these broker groups have no known master"), Some(group.name));
             continue;
@@ -51,6 +55,21 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
                 check_oldest_message(topology, master, replica, outcome);
             }
         }
+    }
+}
+
+/// Names the address that a broker has denied, unless its group replicates anyway.
+fn check_denied_replicas(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome) {
+    let replication = group.master().map(|master| Replication::new(topology, group, master));
+    if replication.is_some_and(|replication| replication.in_sync >= replication.expected) {
+        return;
+    }
+    for broker in group.brokers() {
+        let Some(source) = broker.setting(DENIED_KEY).filter(|source| !source.is_empty()) else { continue };
+        let message = msg!("`{}` has denied replication from {}", topology.name(&broker.address), printable(source));
+        let finding = Diagnostic::warning(CODE, message)
+            .note(msg!("if that is no Pod's address, the network or a service mesh translates Pod addresses"));
+        outcome.report(finding.help(msg!("see \"Translated Pod addresses\" in docs/security.md")));
     }
 }
 

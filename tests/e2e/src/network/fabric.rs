@@ -104,6 +104,16 @@ impl ClusterRouter {
         ))
     }
 
+    /// Runs `test` while every connection between two Pods appears to come from the router.
+    pub fn while_translating(test: impl FnOnce() -> Result<()>) -> Result<()> {
+        let rule = format!("ip saddr {POD_CIDR} ip daddr {POD_CIDR} meta l4proto tcp snat to {GATEWAY_IP}");
+        run_nft(&format!(
+            "table ip translate {{ chain all {{ type nat hook postrouting priority srcnat; {rule}; }}; }}"
+        ))?;
+        let result = test();
+        run_nft("delete table ip translate").and(result)
+    }
+
     /// Removes a node's address, as a power failure does. New and established connections to it get no response.
     pub fn remove_node_address(&self, address: Ipv4Addr) -> Result<()> {
         run_nft(&format!("delete element ip fabric nodes {{ {address} }}"))?;

@@ -1,4 +1,4 @@
-//! Restarts masters with `broker.rollout.forward` while default clients run.
+//! Restarts masters while default clients run.
 
 use std::sync::Arc;
 use std::thread::sleep;
@@ -8,14 +8,14 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use crate::kubelet::pods::PodHandle;
-use crate::process::wait_for;
+use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::history::TopicStats;
 use crate::scenario::applications::{Applications, DELIVERY_TIMEOUT};
-use crate::scenario::harness::{BROKER_GROUP, Harness, log_note};
+use crate::scenario::harness::{BROKER_GROUP, Harness, check_smoke_test, log_note};
 use crate::scenario::security::accounts::{self, ORDERS_PASSWORD};
 use crate::scenario::throughput::{self, Producers};
 use crate::scenario::traffic::ClientKind;
@@ -25,8 +25,9 @@ use crate::tools::Tool;
 
 pub const ONCE: Scenario = Scenario {
     name: "forwarding",
-    description: "the master's Pod is deleted: routes keep a master, and default Java and Go clients keep sending",
-    tools: &[ROCKETMQ_5, Tool::GoProducers],
+    description: "the master's Pod is deleted, and default Java, Go and gRPC clients keep sending; a rollout waits for a \
+            failed broker, and an uninstall for nothing",
+    tools: &[ROCKETMQ_5, Tool::GoProducers, Tool::Mixture("java-grpc")],
     run: delete_master,
 };
 
@@ -52,13 +53,26 @@ pub const IDLE_COST: Scenario = Scenario {
 };
 
 /// The clients use every thread pool that stores messages, which takes the default amount of direct memory.
-pub const SETTINGS: &str = "broker.rollout.forward=true,broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
+pub const SETTINGS: &str = "broker.jvm.direct=null,broker.resources.limits.memory=2Gi";
 
 const WORKLOAD: Workload = Workload(&[
     Part(
         Client::Java,
-        &["normal", "async", "batch", "ordered", "delayed", "timer", "transactional", "lite-pull", "retried"],
+        &[
+            "normal",
+            "async",
+            "batch",
+            "ordered",
+            "delayed",
+            "timer",
+            "transactional",
+            "lite-pull",
+            "retried",
+            "request",
+        ],
     ),
+    // Their proxy sends POP requests and acknowledgements.
+    Part(Client::JavaGrpc, &["normal", "ordered", "retried"]),
     Part(Client::Go, &["normal", "async", "batch", "ordered", "delayed", "transactional", "retried"]),
 ]);
 
@@ -98,7 +112,34 @@ fn delete_master(harness: &mut Harness, measured: &mut Measurements) -> Result<(
     faults::await_replacement(&release, &master)?;
     ensure!(release.pod_logs(&master.name).contains("forwarding ended after"), "forwarding ended early");
     check_failures(applications, MAX_FAILURES_WITHOUT_TIMING, measured)?;
+    roll_beside_failed_broker(&release)?;
+
+    let begin = Instant::now();
+    let brokers = ["-n", &release.namespace, "delete", "statefulset", BROKER_GROUP, "--cascade=foreground"];
+    capture_stdout(release.testbed.kubectl().args(brokers))?;
+    wait_for("end of the brokers", Duration::from_mins(4), || Ok(release.pods("broker").is_empty().then_some(())))?;
+    log_note(measured, format!("the brokers were deleted in {} s", begin.elapsed().as_secs()));
+    ensure!(!release.pod_logs(BROKER_GROUP).contains("no forwarding: no other"), "a broker waited for a successor");
+    ensure!(release.pod_logs(BROKER_GROUP).contains("is stopping or gone"), "no broker saw the others stop");
     harness.delete_release(&release)
+}
+
+/// A rolling update starts with the highest number, so the broker that fails has a lower one.
+fn roll_beside_failed_broker(release: &Release) -> Result<()> {
+    faults::await_full_group(release)?;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
+    let failed = release.pod(if master.name.ends_with("-0") { "rocketmq-broker-1" } else { "rocketmq-broker-0" })?;
+    let others: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.name != failed.name).collect();
+    release.testbed.cordon(&failed.node, true)?;
+    release.testbed.client().delete(&failed.object_reference(), &json!({}))?;
+    faults::ensure_rollout_blocks(release, "broker")?;
+
+    let restart = ["-n", &release.namespace, "rollout", "restart", "statefulset", BROKER_GROUP];
+    capture_stdout(release.testbed.kubectl().args(restart))?;
+    sleep(Duration::from_secs(20));
+    check_smoke_test(release)?;
+    ensure!(others.iter().all(|pod| !pod.is_deleted()), "the rollout stopped a second broker");
+    release.testbed.cordon(&failed.node, false)
 }
 
 /// Checks the deliveries and the number of failed sends. Returns the longest pause of any producer.
@@ -165,12 +206,14 @@ fn kill_while_forwarding(harness: &mut Harness, measured: &mut Measurements) -> 
 }
 
 fn compare_idle_cost(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let enabled = harness.install_dedicated_cluster("forward", &["--set", "broker.rollout.forward=true"], measured)?;
-    let disabled = harness.install_dedicated_cluster("no-forward", &[], measured)?;
+    let enabled = harness.install_dedicated_cluster("forward", &[], measured)?;
+    let disabled =
+        harness.install_dedicated_cluster("no-forward", &["--set", "broker.rollout.forward=false"], measured)?;
     let (with, without) = (Producers::start_and_warm_up(&enabled)?, Producers::start_and_warm_up(&disabled)?);
     throughput::measure_ratio(&with, &without, measured)?;
     let [low, ratio, high] = throughput::cpu_ratio(&with, &without);
-    let result = format!("CPU time per message: {ratio:.3} of the default (95 % interval: {low:.3} to {high:.3})");
+    let result =
+        format!("CPU time per message: {ratio:.3} of that without forwarding (95 % interval: {low:.3} to {high:.3})");
     log_note(measured, result.clone());
     harness.delete_release(&enabled)?;
     harness.delete_release(&disabled)?;

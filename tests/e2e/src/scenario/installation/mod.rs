@@ -3,6 +3,7 @@
 pub mod apply;
 pub mod boot;
 pub mod commands;
+pub mod copied;
 pub mod deployments;
 pub mod doc_commands;
 pub mod fragments;
@@ -23,6 +24,7 @@ pub const SCENARIOS: &[Entry] = &[
     named(&manifests::SCENARIO),
     named(&commands::SCENARIO),
     push(&boot::SCENARIO).sharing(Dledger),
+    full(&copied::SCENARIO),
     core(&doc_commands::README_SCENARIO),
     full(&doc_commands::SCENARIO),
     full(&tasks::SCENARIO),

@@ -21,6 +21,7 @@ pub const SCENARIOS: &[Entry] = &[
     full(&acl::ports::UPGRADED),
     full(&acl::ports::MODES),
     full(&acl::ports::GUESTS),
+    full(&acl::translated::SCENARIO),
     full(&acl::sync::SCENARIO),
     full(&acl::sync::BY_HELM),
     full(&acl::new_brokers::SCENARIO),

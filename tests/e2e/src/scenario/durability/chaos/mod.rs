@@ -88,8 +88,7 @@ fn run_with_dns(harness: &Harness, profile: &Profile, measured: &mut Measurement
         release_abandoned_group(&release, &disks).inspect_err(|_| report::log_state(&release, &[]))?;
         await_recovery(&release, profile, &mut applications)?;
     }
-    let mut injector =
-        Injector { release: &release, disks: &disks, groups: profile.groups, forwards: profile.forwards };
+    let mut injector = Injector { release: &release, disks: &disks, groups: profile.groups, forwards: true };
     let injected = inject_all(&mut injector, &mut applications, &mut idle, profile, seed, measured);
 
     // The history also helps to explain a cluster that has not recovered.
@@ -162,9 +161,7 @@ fn prepare(harness: &Harness, profile: &Profile) -> Result<Release> {
     arguments.extend(["--set", "broker.jvm.direct=null,broker.jvm.heap=384Mi,broker.resources.limits.memory=8Gi"]);
     let aging = aging::arguments();
     arguments.extend(aging.iter().map(String::as_str));
-    if profile.forwards {
-        arguments.extend(["--set", "broker.rollout.forward=true"]);
-    }
+
     if profile.is_upgraded {
         arguments.extend(["--set", crate::scenario::upgrades::upgrade::PIN, "--set", OPEN]);
     }

@@ -31,11 +31,11 @@ pub const SHORT: Scenario = Scenario {
 
 pub const SECURED: Scenario = Scenario {
     name: "chaos-secured",
-    description: "`chaos` with every kind of fault, and forwarding",
+    description: "`chaos` with every kind of fault",
     run: |harness, measured| {
         // With forwarding, the usual load leaves two cores no time to start a broker.
         let send_interval = Duration::from_secs(1);
-        let profile = Profile { deck: plan::full_deck(), forwards: true, send_interval, ..Profile::default() };
+        let profile = Profile { deck: plan::full_deck(), send_interval, ..Profile::default() };
         run(harness, &profile, measured)
     },
     ..SHORT
@@ -197,8 +197,7 @@ pub(super) struct Profile {
     pub(super) groups: &'static [&'static str],
     /// An additional `--set` argument.
     pub(super) settings: &'static str,
-    /// Starts with forwarding.
-    pub(super) forwards: bool,
+
     /// Installs the released manifests, and upgrades them before the first fault. The cluster stays open.
     pub(super) is_upgraded: bool,
     /// Deals the deck repeatedly, and keeps the stores on disk instead of in memory.
@@ -232,7 +231,7 @@ impl Default for Profile {
             workload: USUAL_CLIENTS,
             groups: &[BROKER_GROUP],
             settings: "",
-            forwards: false,
+
             is_upgraded: false,
             soak: None,
             send_interval: Duration::from_millis(500),

@@ -47,7 +47,7 @@ fn run(harness: &Harness, measured: &mut Measurements) -> Result<()> {
     let new_cores = idle_cores(&release)?;
 
     let mut applications = start_applications(&release, &profile, measured)?;
-    let mut injector = Injector { release: &release, disks: &disks, groups: profile.groups, forwards: false };
+    let mut injector = Injector { release: &release, disks: &disks, groups: profile.groups, forwards: true };
     let mut seconds = Vec::new();
     for _ in 0..ROUNDS {
         let outage_ms = injector.run(&[OUTAGE])?.outage_ms.context("the fault caused no outage")?;

@@ -10,6 +10,7 @@ pub mod reinstalled;
 mod revoked;
 pub mod rollouts;
 pub mod sync;
+pub mod translated;
 
 use anyhow::Result;
 

@@ -1,7 +1,8 @@
 //! Tests the ports that have no ACL of their own. No NetworkPolicy is rendered, so only the servers can reject a Pod.
 
 use std::io::{Read, Write};
-use std::net::{SocketAddr, TcpStream};
+use std::net::{IpAddr, Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
@@ -30,7 +31,7 @@ pub const UPGRADED: Scenario = Scenario {
 
 pub const MODES: Scenario = Scenario {
     name: "acl-ports-modes",
-    description: "the internal ports are closed in every other mode, and open to the cluster's own Pods",
+    description: "the internal ports are closed in every other mode, also to a relay in the server's Pod, and open to the cluster's own Pods",
     run: run_modes,
     ..UPGRADED
 };
@@ -42,7 +43,8 @@ pub const GUESTS: Scenario = Scenario {
     ..UPGRADED
 };
 
-const ACL: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,networkPolicy.enabled=false,console.enabled=false";
+pub(super) const ACL: &str =
+    "acl.enabled=true,acl.adminSecret=rocketmq-admin,networkPolicy.enabled=false,console.enabled=false";
 const TIMEOUT: Duration = Duration::from_secs(5);
 const ROUTE_TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -52,6 +54,36 @@ const HANDSHAKE: &[u8] = &[0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 99];
 
 /// Tries every attack from `source`, and fails unless all of them get through, or none does.
 fn ensure_access(release: &Release, source: &Host, mode: &str, is_open: bool) -> Result<()> {
+    ensure_access_by(release, source, &Ok, mode, is_open)
+}
+
+/// Starts a TCP relay for one connection in the Pod of `server`, and returns its address. A mesh's proxy connects to the
+/// Pod's own address, and port forwarding to the loopback address.
+fn relay(release: &Release, server: SocketAddr, uses_loopback: bool) -> Result<SocketAddr> {
+    let pods = release.testbed.kubelet.pods(&release.namespace);
+    let pod = pods.iter().find(|pod| pod.snapshot().address.map(IpAddr::from) == Some(server.ip()));
+    let upstream = if uses_loopback { SocketAddr::new(Ipv4Addr::LOCALHOST.into(), server.port()) } else { server };
+    let open = || anyhow::Ok((TcpListener::bind((server.ip(), 0))?, TcpStream::connect(upstream)?));
+    let (listener, upstream) = pod.context("no Pod has the server's address")?.host()?.in_namespace(open)??;
+    let address = listener.local_addr()?;
+    thread::spawn(move || -> std::io::Result<()> {
+        let (client, _) = listener.accept()?;
+        let pipe =
+            |mut from: &TcpStream, mut to: &TcpStream| (std::io::copy(&mut from, &mut to), to.shutdown(Shutdown::Both));
+        thread::scope(|scope| drop((scope.spawn(|| pipe(&client, &upstream)), pipe(&upstream, &client))));
+        Ok(())
+    });
+    Ok(address)
+}
+
+/// `route` gives the address by which a server is reached.
+fn ensure_access_by(
+    release: &Release,
+    source: &Host,
+    route: &dyn Fn(SocketAddr) -> Result<SocketAddr>,
+    mode: &str,
+    is_open: bool,
+) -> Result<()> {
     let name_server = release.pod_address("namesrv", NAME_SERVER_PORT)?;
     let broker = |code| {
         Request::new(code)
@@ -85,12 +117,13 @@ fn ensure_access(release: &Release, source: &Host, mode: &str, is_open: bool) ->
     if mode == "dledger" {
         let request = Request::new(RequestCode::RaftMetadata).with_body(b"{}".to_vec());
         requests.push(("use Raft", SocketAddr::new(master.into(), 40911), request));
-    } else {
+    } else if mode != "standalone" || !is_open {
         let greeting = if mode == "controller" { HANDSHAKE } else { FIRST_OFFSET };
-        let address = SocketAddr::new(master.into(), 10912);
+        let address = route(SocketAddr::new(master.into(), 10912))?;
         attempts.push(("replicate", source.in_namespace(|| replicates(address, greeting))??));
     }
     for (name, address, request) in requests {
+        let address = route(address)?;
         let is_admitted = match source.in_namespace(|| request.send(address, TIMEOUT))? {
             Ok(_) => true,
             Err(error) if ErrorResponse::is_denial(&error) => false,
@@ -157,7 +190,11 @@ fn run_modes(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         await_groups(&release, &[BROKER_GROUP], brokers, measured)?;
         check_smoke_test(&release)?;
         ensure_access(&release, &stranger, mode, false)?;
-        let member = release.pods("broker").pop().context("no broker")?;
+        for uses_loopback in [false, true] {
+            ensure_access_by(&release, &stranger, &|server| relay(&release, server, uses_loopback), mode, false)?;
+        }
+        let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
+        let member = release.pods("broker").into_iter().find(|pod| pod.name != master.name).unwrap_or(master);
         ensure_access(&release, &*member.host()?, mode, true)?;
         harness.delete_release(&release)?;
     }

@@ -64,14 +64,24 @@ impl Installer {
     pub(super) fn apply(&self, users: &[Value]) -> Result<()> {
         let rules = json!([{"topic": "orders"}, {"topic": "payments"}, {"group": "*", "allow": "sub"}]);
         let orders = json!({"name": ORDERS[0], "secret": "orders-account", "rules": rules});
-        let users = [&[orders], users].concat();
+        // With Helm, only a map may lack a user of the running cluster.
+        let mut by_name = serde_json::Map::new();
+        for mut user in [&[orders], users].concat() {
+            let name = user.as_object_mut().and_then(|fields| fields.remove("name")).unwrap_or_default();
+            by_name.insert(name.as_str().unwrap_or_default().to_owned(), user);
+        }
         let file = self.release.testbed.scratch.path("users.json").display().to_string();
-        std::fs::write(&file, json!({"acl": {"users": users}}).to_string())?;
+        std::fs::write(&file, json!({"acl": {"users": by_name}}).to_string())?;
         let Some(helm) = &self.helm else { return self.release.upgrade(&["-f", &file]).map(drop) };
         let mut arguments = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
         arguments.extend(self.release.render_arguments().iter().map(String::as_str));
         arguments.extend(["-f", &file, "--set", "acl.sync=prune"]);
-        helm.run_with_post_renderer(&arguments).map(drop)
+        helm.run_with_post_renderer(&arguments)?;
+
+        arguments.extend(["--set-json", "acl.users=[]"]);
+        let refusal =
+            helm.run_with_post_renderer(&arguments).err().map(|error| format!("{error:#}")).unwrap_or_default();
+        Assertion::Helm.check(refusal.contains("would remove these ACL users"), || format!("an empty list: {refusal}"))
     }
 }
 

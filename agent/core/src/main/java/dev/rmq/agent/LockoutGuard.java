@@ -2,6 +2,7 @@ package dev.rmq.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rmq.agent.ha.Group;
 import dev.rmq.agent.remoting.AclState;
 import dev.rmq.agent.remoting.Client;
 
@@ -13,9 +14,13 @@ import java.util.Properties;
 
 /**
  * Keeps a server from enforcing ACL in a cluster that has been open, whose clients have no
- * passwords yet. Such a server is blocked: its Pod never becomes ready, so the rollout stops.
+ * passwords yet, or whose brokers would reject each other's {@link Translation translated}
+ * addresses. Such a server is blocked: its Pod never becomes ready, so the rollout stops.
  */
 public final class LockoutGuard {
+    /** The system property with the name that lists a server's peers. It closes the ports. */
+    public static final String MEMBERS = "rmq.members";
+
     /** The addresses of the brokers that a rollout replaces last. Set only if ACL is enforced. */
     private static final String PROPERTY = "rmq.firstBrokers";
 
@@ -34,6 +39,8 @@ public final class LockoutGuard {
                 + " docs/security.md. Until then, keep the old Pods: their replacements serve no"
                 + " client.\n";
 
+    private static volatile boolean locksOut;
+
     private LockoutGuard() {}
 
     /**
@@ -49,13 +56,31 @@ public final class LockoutGuard {
         }
         Client client = new Client(Boolean.getBoolean("tls.enable"), null);
 
-        if (!blocks(AclState.ofFirst(client, firstBrokers.split(",")), config, REASON)) {
+        String reason = null;
+        if (blocks(AclState.ofFirst(client, firstBrokers.split(",")), config, REASON)) {
+            reason = MESSAGE;
+            locksOut = true;
+        } else if (closesPorts() && config.containsKey("brokerName")) {
+            Group group = Pod.AGENT.group();
+            reason = Translation.find(client, group.self.pod, group.peers());
+            keep(reason, REASON);
+        }
+        if (reason == null) {
             return;
         }
         if (!isReplica(config) || !isBlocked()) {
-            Pod.exit(MESSAGE.trim());
+            Pod.exit(reason.trim());
         }
-        System.out.print(MESSAGE);
+        System.out.print(reason);
+    }
+
+    public static boolean closesPorts() {
+        return System.getProperty(MEMBERS) != null;
+    }
+
+    /** Returns true if this broker is blocked because its clients have no passwords. */
+    public static boolean locksOut() {
+        return locksOut;
     }
 
     /** DLedger could make this broker the leader, and has no switchover. */
@@ -73,12 +98,16 @@ public final class LockoutGuard {
         boolean isBlocked =
                 cluster != AclState.HAS_ACL
                         && (cluster == AclState.OPEN || reason.exists() || hasOpenStore(config));
-        if (!isBlocked) {
-            Files.deleteIfExists(reason.toPath());
-        } else if (reason.getParentFile().canWrite()) {
-            Files.write(reason.toPath(), MESSAGE.getBytes(UTF_8));
-        }
+        keep(isBlocked ? MESSAGE : null, reason);
         return isBlocked;
+    }
+
+    private static void keep(String reason, File file) throws IOException {
+        if (reason == null) {
+            Files.deleteIfExists(file.toPath());
+        } else if (file.getParentFile().canWrite()) {
+            Files.write(file.toPath(), reason.getBytes(UTF_8));
+        }
     }
 
     /** Records in a broker's store whether its clients can have passwords. */

@@ -4,6 +4,7 @@ import dev.rmq.agent.tools.Tools;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,6 +16,8 @@ public final class Main {
     public static void main(String[] args)
             throws IOException, GeneralSecurityException, InterruptedException {
         JsonLines.install();
+        // The JDK sets this to 10 s, which overrides the system property.
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         if (args.length == 0) {
             System.err.println(
                     "usage: rmq-agent.jar watch | topics | topic-sync | join | broker-groups |"

@@ -6,6 +6,9 @@ import dev.rmq.agent.ha.Member;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -51,6 +54,16 @@ public final class Pod {
             AGENT.log("cannot write the termination message: " + e);
         }
         Runtime.getRuntime().halt(1);
+    }
+
+    /** Returns true for this Pod's own addresses, or if they cannot be listed. */
+    public static boolean hasAddress(InetAddress address) {
+        try {
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
+            return true;
+        }
     }
 
     public void log(String line) {

@@ -9,7 +9,6 @@ import dev.rmq.agent.Pod;
 import dev.rmq.agent.ha.BrokerGuard;
 import dev.rmq.agent.ha.Relay;
 import dev.rmq.agent.remoting.Client;
-import dev.rmq.ports.Members;
 import dev.rmq.proxy.ProxyHealth;
 
 import java.io.IOException;
@@ -98,7 +97,7 @@ public final class JavaAgent {
         installer.check(stages);
         if (isBroker) {
             checkBrokerHook(installer);
-        } else if (Members.areListed() && !command.startsWith(Launcher.class.getName())) {
+        } else if (LockoutGuard.closesPorts() && !command.startsWith(Launcher.class.getName())) {
             for (Stage stage : EnumSet.of(Stage.NAME_SERVER, Stage.CONTROLLER)) {
                 if (stages.contains(stage)) {
                     installer.refuse(stage, "the agent is not the server's main class");

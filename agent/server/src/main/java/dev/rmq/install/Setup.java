@@ -1,10 +1,10 @@
 package dev.rmq.install;
 
+import dev.rmq.agent.LockoutGuard;
 import dev.rmq.agent.ha.Relay;
 import dev.rmq.agent.remoting.AclState;
 import dev.rmq.broker.retention.Retention;
 import dev.rmq.broker.users.UserCopy;
-import dev.rmq.ports.Members;
 
 import java.util.Properties;
 
@@ -54,7 +54,7 @@ final class Setup {
     }
 
     boolean closesPorts() {
-        return Members.areListed();
+        return LockoutGuard.closesPorts();
     }
 
     boolean forwards() {

@@ -1,9 +1,11 @@
 package dev.rmq.ports;
 
 import dev.rmq.agent.Background;
+import dev.rmq.agent.Pod;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The addresses behind some DNS names, such as that of a headless Service.
+ * The other Pods' addresses behind some DNS names, such as that of a headless Service.
  *
  * <p>No request waits for a lookup. While DNS is down, the last known addresses apply.
  */
-public final class Members {
-    /** The system property with the name that lists a server's peers. It closes the ports. */
-    public static final String PROPERTY = "rmq.members";
+final class Members {
 
     private static final long REFRESH_MS = 1000;
 
@@ -39,10 +39,6 @@ public final class Members {
         this.lookup = lookup;
     }
 
-    public static boolean areListed() {
-        return System.getProperty(PROPERTY) != null;
-    }
-
     /** Returns the members that comma-separated names list, and keeps them up to date. */
     static Members watch(String names) {
         Members members = new Members(Arrays.asList(names.split(",")), InetAddress::getAllByName);
@@ -53,7 +49,10 @@ public final class Members {
     void refresh(long now) {
         for (String name : names) {
             try {
-                addresses.put(name, Arrays.asList(lookup.find(name)));
+                List<InetAddress> found = new ArrayList<>(Arrays.asList(lookup.find(name)));
+                // A mesh's proxy and port forwarding relay strangers from inside this Pod.
+                found.removeIf(Pod::hasAddress);
+                addresses.put(name, found);
                 resolvedAt.put(name, now);
             } catch (UnknownHostException ignored) {
                 // Keep the last known addresses.
@@ -64,10 +63,7 @@ public final class Members {
         }
     }
 
-    /** Includes the own Pod. Istio forwards all other clients from 127.0.0.6. */
     boolean contains(InetAddress address) {
-        return address.getHostAddress().equals("127.0.0.1")
-                || address.getHostAddress().equals("0:0:0:0:0:0:0:1")
-                || addresses.values().stream().anyMatch(known -> known.contains(address));
+        return addresses.values().stream().anyMatch(known -> known.contains(address));
     }
 }

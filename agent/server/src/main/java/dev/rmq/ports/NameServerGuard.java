@@ -1,5 +1,6 @@
 package dev.rmq.ports;
 
+import dev.rmq.agent.LockoutGuard;
 import dev.rmq.agent.Pod;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Request;
@@ -49,7 +50,7 @@ public final class NameServerGuard implements RequestHook {
     static void install(NamesrvController nameServer) throws GeneralSecurityException {
         RemotingServer server = nameServer.getRemotingServer();
         String port = NamesrvStartup.getProperties().getProperty("listenPort");
-        String members = System.getProperty(Members.PROPERTY);
+        String members = System.getProperty(LockoutGuard.MEMBERS);
         String guests = System.getProperty("rmq.guests");
         if (guests == null) {
             exitIfShared(System.getProperty("rmq.nameServers"), port);

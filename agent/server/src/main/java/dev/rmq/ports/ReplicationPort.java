@@ -1,21 +1,28 @@
 package dev.rmq.ports;
 
+import dev.rmq.agent.LockoutGuard;
+
 import org.apache.rocketmq.store.ha.DefaultHAService;
 import org.apache.rocketmq.store.ha.HAConnection;
 import org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService;
 
 import java.net.InetAddress;
+import java.util.function.Consumer;
 
 /** Admits only the brokers of the own group to the replication port, which has no ACL. */
 public final class ReplicationPort {
     private static final Members MEMBERS =
-            Members.areListed() ? Members.watch(System.getProperty(Members.PROPERTY)) : null;
+            LockoutGuard.closesPorts()
+                    ? Members.watch(System.getProperty(LockoutGuard.MEMBERS))
+                    : null;
     private static final Denials DENIALS = new Denials();
 
     private ReplicationPort() {}
 
-    /** Initializes this class, so that the first replica is not denied. */
-    static void startLookups() {}
+    /** Also initializes this class, so that the first replica is not denied. */
+    static void reportTo(Consumer<String> listener) {
+        DENIALS.listener = listener;
+    }
 
     /** Closes a stranger's connection. RocketMQ starts its threads later, and they release it. */
     private static boolean admit(HAConnection connection) {
@@ -24,6 +31,7 @@ public final class ReplicationPort {
             return true;
         }
         DENIALS.log("replication", source);
+
         connection.close();
         return false;
     }

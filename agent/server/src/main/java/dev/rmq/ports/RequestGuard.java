@@ -1,7 +1,7 @@
 package dev.rmq.ports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.rmq.agent.DurableFiles;
+import dev.rmq.agent.LockoutGuard;
 import dev.rmq.agent.remoting.Signer;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -15,10 +15,11 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
+import java.util.Collections;
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -31,10 +32,10 @@ public final class RequestGuard implements RequestPipeline {
     /** The administrator's Secret. It can be missing, and can change at any time. */
     private static final Path SECRET = Paths.get("/run/rmq-administrator");
 
+    final Denials denials = new Denials();
     private final Members members;
     private final IntPredicate isPublic;
     private final Path secret;
-    private final Denials denials = new Denials();
 
     RequestGuard(Members members, IntPredicate isPublic, Path secret) {
         this.members = members;
@@ -43,12 +44,14 @@ public final class RequestGuard implements RequestPipeline {
     }
 
     /** Closes the port of a controller, or a broker's Raft port, before it listens. */
-    public static void install(RemotingServer server) {
-        install(server, System.getProperty(Members.PROPERTY), code -> false);
+    static RequestGuard install(RemotingServer server) {
+        return install(server, System.getProperty(LockoutGuard.MEMBERS), code -> false);
     }
 
-    static void install(RemotingServer server, String names, IntPredicate isPublic) {
-        server.setRequestPipeline(new RequestGuard(Members.watch(names), isPublic, SECRET));
+    static RequestGuard install(RemotingServer server, String names, IntPredicate isPublic) {
+        RequestGuard guard = new RequestGuard(Members.watch(names), isPublic, SECRET);
+        server.setRequestPipeline(guard);
+        return guard;
     }
 
     @Override
@@ -69,18 +72,41 @@ public final class RequestGuard implements RequestPipeline {
     }
 
     private boolean isSigned(RemotingCommand request) {
+        Map<String, String> fields = request.getExtFields();
         try {
-            return request.getExtFields() != null
-                    && request.getExtFields().containsKey("Signature")
-                    && new Signer(read("username"), read("password"))
-                            .verifies(request.getExtFields(), request.getBody());
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException noSecret) {
+            return fields != null
+                    && fields.containsKey("Signature")
+                    && (peerSigner(request).verifies(fields, request.getBody())
+                            || new Signer(read("username"), read("password"))
+                                    .verifies(fields, request.getBody()));
+        } catch (IOException | GeneralSecurityException noSecret) {
             return false;
         }
     }
 
+    /** Signs a request to another controller, which then admits it from any address. */
+    void sign(RemotingCommand request) {
+        try {
+            peerSigner(request)
+                    .signedFields(Collections.emptyMap(), request.getBody())
+                    .forEach(request::addExtField);
+        } catch (IOException | GeneralSecurityException noSecret) {
+            // The recipient still admits a member's address.
+        }
+    }
+
+    /** Its signatures are valid for one request code, and for no broker. */
+    private Signer peerSigner(RemotingCommand request)
+            throws IOException, GeneralSecurityException {
+        return new Signer("rmq-peer-" + request.getCode(), "rmq-peer " + read("password"));
+    }
+
     /** Drops final line breaks, as the brokers' init container does. */
     private String read(String key) throws IOException {
-        return new String(Files.readAllBytes(secret.resolve(key)), UTF_8).replaceAll("\n+$", "");
+        String text = DurableFiles.readText(secret.resolve(key)).replaceAll("\n+$", "");
+        if (text.isEmpty()) {
+            throw new IOException("the Secret has no " + key);
+        }
+        return text;
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
+import dev.rmq.agent.remoting.Signer;
+
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -15,10 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -46,11 +50,11 @@ public final class RequestGuardTest {
 
     @Test
     public void admitsReadsMembersAndTheAdministrator() throws IOException {
-        dns.put("own", "10.0.0.1");
+        dns.put("own", "192.0.2.1");
         members.refresh(0);
         Path secret = folder;
         RequestGuard guard = new RequestGuard(members, code -> code == READ, secret);
-        String[] sources = {"10.0.0.1", "127.0.0.1", "::1", "10.0.0.2", "127.0.0.6"};
+        String[] sources = {"192.0.2.1", "127.0.0.1", "::1", "192.0.2.2", "127.0.0.6"};
         Random random = new Random(1);
         for (int round = 0; round < 2000; round++) {
             String password = " \"p\\" + random.nextInt();
@@ -78,25 +82,59 @@ public final class RequestGuardTest {
 
             int source = random.nextInt(sources.length);
             assertEquals(
-                    code == READ || source < 3 || fault == 0,
+                    code == READ || source == 0 || fault == 0,
                     guard.admits(InetAddress.getByName(sources[source]), request),
                     "round " + round);
         }
     }
 
     @Test
+    public void noAddressOfTheOwnPodIsAMember() throws IOException {
+        for (NetworkInterface own : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+            for (InetAddress address : Collections.list(own.getInetAddresses())) {
+                dns.put("own", address.getHostAddress());
+                members.refresh(0);
+                assertFalse(members.contains(address), address.toString());
+            }
+        }
+    }
+
+    @Test
+    public void aControllersSignatureIsValidForOneCodeAndOnePassword() throws Exception {
+        InetAddress translated = InetAddress.getByName("192.0.2.1");
+        RequestGuard guard = new RequestGuard(members, code -> false, folder);
+        RemotingCommand vote = RemotingCommand.createRequestCommand(51001, null);
+        vote.setBody(new byte[] {1});
+        guard.sign(vote);
+        assertFalse(guard.admits(translated, vote));
+
+        Files.writeString(folder.resolve("username"), "admin");
+        Files.writeString(folder.resolve("password"), "first");
+        guard.sign(vote);
+        assertTrue(guard.admits(translated, vote));
+        assertFalse(
+                new Signer("rmq-peer-51001", "first")
+                        .verifies(vote.getExtFields(), vote.getBody()));
+        vote.setCode(1002);
+        assertFalse(guard.admits(translated, vote));
+        vote.setCode(51001);
+        Files.writeString(folder.resolve("password"), "second");
+        assertFalse(guard.admits(translated, vote));
+    }
+
+    @Test
     public void membersOutlastAnOutageOfDnsButNotTheirName() throws IOException {
-        dns.put("own", "10.0.0.1");
-        dns.put("guest", "10.0.0.2");
+        dns.put("own", "192.0.2.1");
+        dns.put("guest", "192.0.2.2");
         members.refresh(0);
 
         dns.clear();
         members.refresh(MINUTES.toNanos(60));
-        assertTrue(isMember("10.0.0.1") && isMember("10.0.0.2"));
+        assertTrue(isMember("192.0.2.1") && isMember("192.0.2.2"));
 
-        dns.put("own", "10.0.0.3");
+        dns.put("own", "192.0.2.3");
         members.refresh(MINUTES.toNanos(61));
-        assertTrue(isMember("10.0.0.3"));
-        assertFalse(isMember("10.0.0.1") || isMember("10.0.0.2"));
+        assertTrue(isMember("192.0.2.3"));
+        assertFalse(isMember("192.0.2.1") || isMember("192.0.2.2"));
     }
 }

@@ -161,9 +161,7 @@ public final class BrokerGuard extends StateMachine {
         }
         List<Member> replicas = isConfirmed ? state.inSyncReplicas(group) : new ArrayList<>();
         if (replicas.isEmpty()) {
-            group.members.stream()
-                    .filter(member -> !group.isSelf(member.advertised))
-                    .forEach(replicas::add);
+            replicas.addAll(group.peers());
         }
         if (lease == null) {
             lease = new Lease(this);

@@ -27,6 +27,10 @@ public final class Coordinator extends StateMachine {
     private static final int AFTER_FAILOVER_MS = 15_000;
 
     private static final int NOT_REPLICATING_MS = 10_000;
+
+    /** A master denies a new Pod until the DNS caches have its address, after about 35 s. */
+    private static final int NOT_ADMITTED_MS = 60_000;
+
     private static final int HUNG_MS = 300_000;
     private static final int RESTART_INTERVAL_MS = 30_000;
 
@@ -257,12 +261,19 @@ public final class Coordinator extends StateMachine {
             return;
         }
         HaStatus ofMaster = HaStatus.of(call);
-        if (ofMaster == null || !ofMaster.isMaster || ofMaster.hasConnectionFrom(podIp)) {
+        // Where the network translates Pod addresses, only the number of connections tells.
+        if (ofMaster == null
+                || !ofMaster.isMaster
+                || ofMaster.hasConnectionFrom(podIp)
+                || ofMaster.countConnections() == group.peers().size()) {
             replicatingAt = now;
-        } else if (since(Math.max(replicatingAt, lateAt)) >= NOT_REPLICATING_MS) {
-            restart(
-                    "it has not connected to master %s for %s s",
-                    master.pod, NOT_REPLICATING_MS / 1000);
+            return;
+        }
+        boolean knowsMaster =
+                local.status != null && local.status.masterHaAddress.equals(master.haAddress);
+        int limit = knowsMaster ? NOT_ADMITTED_MS : NOT_REPLICATING_MS;
+        if (since(Math.max(replicatingAt, lateAt)) >= limit) {
+            restart("it has not connected to master %s for %s s", master.pod, limit / 1000);
         }
     }
 

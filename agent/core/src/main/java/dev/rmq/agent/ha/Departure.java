@@ -19,7 +19,7 @@ final class Departure {
 
     private static final int MAX_WAIT_MS = 45_000;
 
-    /** Controllers without a leader after this time are gone, as when the cluster is deleted. */
+    /** Controllers without a leader after this time are gone. */
     private static final int MAX_ELECTION_MS = 20_000;
 
     private static final int MASTER_GONE_MS = 5000;
@@ -39,6 +39,7 @@ final class Departure {
     private final Seniority seniority;
     private final long startedAt;
     private final Poll poll;
+    private final Successors successors;
     private boolean isConnected;
     private boolean isWaiting = true;
     private Switchover switchover;
@@ -54,6 +55,8 @@ final class Departure {
         this.seniority = seniority;
         startedAt = machine.now;
         poll = new Poll(machine);
+        successors = new Successors(machine);
+        relay.announceStop();
     }
 
     boolean isSwitchingOver() {
@@ -64,6 +67,10 @@ final class Departure {
     boolean step(HaStatus status) {
         machine.controllers.step(
                 isWaiting || target != null ? CALM_INTERVAL_MS : StateMachine.TICK_MS);
+        if (isWaiting && successors.areAllLeaving()) {
+            machine.log("no switchover: every other broker of the group is stopping or gone");
+            return true;
+        }
         if (isWaiting) {
             if (machine.since(startedAt) < MAX_WAIT_MS && shouldWait(status)) {
                 return false;

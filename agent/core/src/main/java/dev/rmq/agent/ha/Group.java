@@ -82,6 +82,13 @@ public final class Group {
         return addresses;
     }
 
+    /** Returns the other brokers of the group. */
+    public List<Member> peers() {
+        List<Member> peers = new ArrayList<>(members);
+        peers.removeIf(member -> isSelf(member.advertised));
+        return peers;
+    }
+
     /** Returns the member with this advertised address, or null. */
     Member find(String advertised) {
         for (Member member : members) {

@@ -49,6 +49,10 @@ final class HaStatus {
         return body.get("master").isPresent() ? new HaStatus(call, body) : null;
     }
 
+    int countConnections() {
+        return connections.items().size();
+    }
+
     boolean hasConnections() {
         return !connections.items().isEmpty();
     }

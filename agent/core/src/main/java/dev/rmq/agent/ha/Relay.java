@@ -11,8 +11,14 @@ public interface Relay {
     /** Marks an offset that the sidecar copies from the master. It is never forwarded. */
     String OFFSET_COPY = "rmqOffsetCopy";
 
+    /** The config key that is "true" on a broker whose preStop hook runs. */
+    String STOPPING_KEY = "rmqStopping";
+
     /** Empty unless forwarding is enabled and works with this broker. */
     AtomicReference<Relay> INSTALLED = new AtomicReference<>();
+
+    /** Sets {@link #STOPPING_KEY}. */
+    void announceStop();
 
     /** Connects to the possible successors, so that no request waits for a TLS handshake. */
     void connect(List<String> addresses);

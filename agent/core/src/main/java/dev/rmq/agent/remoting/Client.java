@@ -46,7 +46,8 @@ public final class Client implements Transport {
     private final ExecutorService executor = Executors.newCachedThreadPool(Client::daemon);
     private final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(1, Client::daemon);
-    private final Resolver resolver = new Resolver(InetAddress::getByName, executor);
+    private final Resolver resolver =
+            new Resolver(InetAddress::getByName, executor, () -> System.nanoTime() / 1_000_000);
     private final Map<String, Queue<Connection>> idle = new ConcurrentHashMap<>();
     private final Set<String> slowHandshakes = ConcurrentHashMap.newKeySet();
     private final Tls tls;
@@ -68,6 +69,12 @@ public final class Client implements Transport {
     /** Like {@link #forPod}, with another user. */
     public static Client signedBy(Signer signer) throws GeneralSecurityException {
         return new Client(!System.getenv().getOrDefault("TLS", "").isEmpty(), signer);
+    }
+
+    /** Connects only to the address that a name has now, so that no stranger gets a password. */
+    public Client withoutFallback() {
+        resolver.fallsBack = false;
+        return this;
     }
 
     /** Returns the administrator's name and password when the Pod started. Empty without ACL. */

@@ -26,11 +26,15 @@ public final class Signer {
         mac.init(new SecretKeySpec(secretKey.getBytes(UTF_8), ALGORITHM));
     }
 
-    /** Returns the fields with the user's name and signature. */
     SortedMap<String, String> signedFields(Request request) {
-        SortedMap<String, String> fields = new TreeMap<>(request.fields);
+        return signedFields(request.fields, request.body.getBytes(UTF_8));
+    }
+
+    /** Returns the fields with the user's name and signature. */
+    public SortedMap<String, String> signedFields(Map<String, String> unsigned, byte[] body) {
+        SortedMap<String, String> fields = new TreeMap<>(unsigned);
         fields.put("AccessKey", accessKey);
-        fields.put("Signature", sign(fields, request.body.getBytes(UTF_8)));
+        fields.put("Signature", sign(fields, body));
         return fields;
     }
 

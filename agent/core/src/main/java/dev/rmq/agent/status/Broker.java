@@ -18,7 +18,8 @@ final class Broker {
                 + " diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio cleanFileForciblyEnable"
                 + " deleteFileBatchMax mappedFileSizeCommitLog flushDiskType"
                 + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills rmqReplicationGuard"
-                + " rmqReplicationGuardComplete rmqMissingRepairs rmqReservedHours rmqRetention";
+                + " rmqReplicationGuardComplete rmqMissingRepairs rmqReservedHours rmqRetention"
+                + " rmqDeniedReplica";
 
     private static final String STATS_KEYS =
             "brokerVersionDesc bootTimestamp commitLogDiskRatio commitLogMinOffset"

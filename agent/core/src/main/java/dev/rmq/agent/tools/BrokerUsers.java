@@ -45,7 +45,8 @@ final class BrokerUsers {
         for (Map.Entry<String, Json> user : users.entrySet()) {
             String name = user.getKey();
             if (!declared.rules.containsKey(name)) {
-                boolean wasDeclared = AclRule.DECLARED.isIn(rulesOf.apply(name));
+                boolean wasDeclared =
+                        AclRule.DECLARED.isIn(rulesOf.apply(name)) && !declared.kept.contains(name);
                 handleUnlisted(name, user.getValue(), declared.mode, wasDeclared);
             }
         }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /**
  * The ACL users in the values, with the passwords in their Secrets.
  *
- * <p>The file starts with {@code sync MODE}. Every other line is {@code user NAME SECRET
- * RESOURCE=ACTION,ACTION ...}, where {@code Deny} can replace the actions.
+ * <p>The file starts with {@code sync MODE}. Every other line is {@code keep NAME}, or {@code user
+ * NAME SECRET RESOURCE=ACTION,ACTION ...}, where {@code Deny} can replace the actions.
  */
 final class DeclaredUsers {
     private static final Pattern PASSWORD = Pattern.compile("[ -~]+");
@@ -34,6 +34,9 @@ final class DeclaredUsers {
 
     /** A user is absent if its Secret is missing or invalid. */
     final Map<String, String> passwords = new TreeMap<>();
+
+    /** The users that stay as they are. */
+    final List<String> kept = new ArrayList<>();
 
     final List<String> problems = new ArrayList<>();
     private final List<String> lines;
@@ -52,6 +55,10 @@ final class DeclaredUsers {
                         .orElseThrow(() -> malformed(file));
         for (String line : lines.subList(1, lines.size())) {
             List<String> words = Arrays.asList(line.split(" "));
+            if (line.startsWith("keep ")) {
+                kept.add(line.substring("keep ".length()));
+                continue;
+            }
             if (words.size() < 3 || !words.get(0).equals("user")) {
                 throw malformed(file);
             }

@@ -2,6 +2,7 @@ package dev.rmq.agent.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rmq.agent.DurableFiles;
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Tls;
 
@@ -13,9 +14,13 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URL;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import javax.net.ssl.HttpsURLConnection;
@@ -33,7 +38,28 @@ final class KubernetesApi implements Secrets.Api {
 
     @Override
     public void requireDns() throws IOException {
-        InetAddress.getByName("kubernetes.default.svc." + context.variable("CLUSTER_DOMAIN"));
+        String rendered = context.variable("CLUSTER_DOMAIN");
+        try {
+            InetAddress.getByName("kubernetes.default.svc." + rendered);
+        } catch (UnknownHostException e) {
+            String actual = searchedDomain(DurableFiles.readText(Paths.get("/etc/resolv.conf")));
+            if (actual == null || actual.equals(rendered)) {
+                throw new IOException("the cluster's DNS does not resolve " + e.getMessage(), e);
+            }
+            throw new IOException(
+                    "this Kubernetes cluster's domain is not "
+                            + rendered
+                            + ". Set `dns.clusterDomain: "
+                            + actual
+                            + "` in the values, and apply them again",
+                    e);
+        }
+    }
+
+    /** The Pod mounts the key {@code username} of each Secret that exists. */
+    @Override
+    public boolean isMounted(String name) {
+        return Files.exists(Paths.get("/run/rmq-secrets", name, "username"));
     }
 
     @Override
@@ -65,22 +91,33 @@ final class KubernetesApi implements Secrets.Api {
         int status = request.getResponseCode();
         try (InputStream body =
                 status < 400 ? request.getInputStream() : request.getErrorStream()) {
-            if (status == 201 || status == 409) {
+            Json reply = status == 201 ? Json.parse("{}") : parse(body);
+            // A conflict over a ResourceQuota has the status 409 too.
+            if (status == 201 || reply.get("reason").text("").equals("AlreadyExists")) {
                 return status == 201;
             }
-            throw new IOException("HTTP " + status + " " + message(body));
+            throw new IOException("HTTP " + status + " " + reply.get("message").text(""));
         }
     }
 
-    private static String message(InputStream status) {
-        if (status == null) {
-            return "";
-        }
-        BufferedReader reader = new BufferedReader(new InputStreamReader(status, UTF_8));
+    private static Json parse(InputStream status) {
         try {
-            return Json.parse(reader.lines().collect(Collectors.joining())).get("message").text("");
+            return Json.parse(
+                    status == null
+                            ? "{}"
+                            : new BufferedReader(new InputStreamReader(status, UTF_8))
+                                    .lines()
+                                    .collect(Collectors.joining()));
         } catch (IllegalArgumentException notFromKubernetes) {
-            return "";
+            return Json.parse("{}");
         }
+    }
+
+    /** Returns the cluster's domain from the search list of a resolv.conf, or null. */
+    static String searchedDomain(String resolverConfig) {
+        Matcher domain =
+                Pattern.compile("(?m)^search\\b.*\\ssvc\\.(\\S+?)\\.?(\\s|$)")
+                        .matcher(resolverConfig);
+        return domain.find() ? domain.group(1) : null;
     }
 }

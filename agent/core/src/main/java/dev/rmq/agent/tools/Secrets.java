@@ -1,6 +1,7 @@
 package dev.rmq.agent.tools;
 
 import dev.rmq.agent.json.Json;
+import dev.rmq.agent.json.JsonObject;
 import dev.rmq.agent.remoting.AclState;
 import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Request;
@@ -36,6 +37,9 @@ final class Secrets {
         /** Takes a Secret as JSON. Returns false if one of that name exists. */
         boolean create(String secret, boolean isDryRun)
                 throws IOException, GeneralSecurityException;
+
+        /** Returns true if a Secret is known to exist. A full quota rejects even a dry run. */
+        boolean isMounted(String name);
 
         /** Fails unless the cluster's DNS works. */
         void requireDns() throws IOException;
@@ -98,7 +102,7 @@ final class Secrets {
     /** Returns null once the Secret exists, or else the reason. */
     private String ensure(boolean isAdministrator, String user, String name) {
         try {
-            if (!api.create(secret(name, user, "dry-run"), true)) {
+            if (api.isMounted(name) || !api.create(secret(name, user, "dry-run"), true)) {
                 context.out.println("The Secret " + name + " exists.");
                 return null;
             }
@@ -114,7 +118,8 @@ final class Secrets {
             create(name, user);
             return null;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            return " cannot be created: " + e;
+            return " cannot be created: "
+                    + (e.getClass() == IOException.class ? e.getMessage() : e);
         }
     }
 
@@ -162,12 +167,16 @@ final class Secrets {
         users = found;
     }
 
-    /** It has no label by which Argo CD, Flux or Helm would track it. No name needs escaping. */
+    /** METADATA has the labels and annotations, as JSON. */
     private String secret(String name, String user, String password) {
-        return String.format(
-                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"%s\","
-                        + "\"labels\":{\"rmq.dev/generated-for\":\"%s\"}},"
-                        + "\"stringData\":{\"username\":\"%s\",\"password\":\"%s\"}}",
-                name, context.variable("RELEASE"), user, password);
+        JsonObject metadata = JsonObject.of("name", name);
+        metadata.putAll(Json.parse(context.variable("METADATA")).members());
+        return Json.write(
+                JsonObject.of("apiVersion", "v1")
+                        .with("kind", "Secret")
+                        .with("metadata", metadata)
+                        .with(
+                                "stringData",
+                                JsonObject.of("username", user).with("password", password)));
     }
 }

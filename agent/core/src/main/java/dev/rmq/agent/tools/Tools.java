@@ -30,7 +30,7 @@ public final class Tools {
                 command,
                 arguments,
                 new Context(
-                        client,
+                        command.equals("acl-sync") ? client.withoutFallback() : client,
                         System.getenv(),
                         System.out,
                         System.err,

@@ -193,13 +193,25 @@ public class CoordinatorTest {
                             "{\"master\":true,\"haConnectionInfo\":[{\"addr\":\""
                                     + test[1]
                                     + "\"}]}")
-                    .run(15_000);
+                    .run(55_000);
+            assertEquals(0, servers.restarts.size(), "the master may not admit it yet");
+            servers.run(10_000);
             assertEquals(Integer.parseInt(test[2]), servers.restarts.size(), test[1]);
             assertTrue(
                     servers.sent(EXCHANGE_BROKER_HA_INFO)
                             .contains(
                                     LOCAL + " {masterAddress=b0:10911, masterHaAddress=b0:10912}"));
         }
+    }
+
+    @Test
+    public void restartsAReplicaWithAFormerMastersAddressSooner() {
+        start("10.0.0.9");
+        servers.controller(2, 4, "2")
+                .status(LOCAL, RECEIVING)
+                .status("b2:10911", MASTER)
+                .run(15_000);
+        assertEquals(1, servers.restarts.size());
     }
 
     @Test

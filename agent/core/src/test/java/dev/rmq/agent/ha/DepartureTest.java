@@ -10,6 +10,9 @@ import static dev.rmq.agent.remoting.RequestCode.UPDATE_BROKER_CONFIG;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.agent.remoting.Response;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +33,21 @@ public class DepartureTest {
     public void lead() {
         servers.controller(0, 4, "012").status(LOCAL, CONNECTED_MASTER).config(LOCAL, 2, "b0", 6);
         servers.status("b1:10911", RECEIVING).status("b2:10911", RECEIVING).run(70_000);
+        servers.config("b1:10911", 2, "b1", 6).config("b2:10911", 2, "b2", 6);
+    }
+
+    @Test
+    public void waitsForNothingOnceTheWholeGroupIsStopping() {
+        servers.respond("b1:10911", RequestCode.GET_BROKER_CONFIG, Relay.STOPPING_KEY + "=true");
+        guard.onPreStop(servers.now, relay);
+        servers.run(2000);
+        assertTrue(relay.isStopping);
+        assertEquals(0, servers.preStopsFinished);
+        servers.respond(
+                "b2:10911", RequestCode.GET_BROKER_CONFIG, Response.of(Response.Outcome.REFUSED));
+        servers.run(700);
+        assertEquals(1, servers.preStopsFinished);
+        assertTrue(servers.sent(UPDATE_BROKER_CONFIG).isEmpty());
     }
 
     private void stopAndAwaitFence() {

@@ -6,6 +6,12 @@ import java.util.List;
 public final class RecordingRelay implements Relay {
     String destination = "local";
     boolean isBusy;
+    boolean isStopping;
+
+    @Override
+    public void announceStop() {
+        isStopping = true;
+    }
 
     @Override
     public void connect(List<String> addresses) {}

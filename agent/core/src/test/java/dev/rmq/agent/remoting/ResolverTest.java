@@ -20,8 +20,40 @@ public class ResolverTest {
 
     private final Map<String, InetAddress> records = new HashMap<>();
     private final Queue<Runnable> hangingLookups = new ArrayDeque<>();
-    private final Resolver resolver = new Resolver(this::find, this::execute);
+    private final Resolver resolver = new Resolver(this::find, this::execute, () -> this.now);
     private boolean isHanging;
+    private long now;
+
+    @Test
+    public void dropsAnAddressOnlyWhileOtherNamesResolveInDns() throws Exception {
+        InetAddress other = InetAddress.getByName("192.0.2.2");
+        records.put("a.svc.x", address(1));
+        resolver.resolve("a.svc.x", LONG_MS);
+        records.clear();
+        records.put("alias", other);
+        records.put("own.svc.x", address(3));
+        for (int i = 0; i < 5; i++, now += Resolver.EXPIRY_MS) {
+            resolver.resolve("alias", LONG_MS);
+            resolver.resolve("own.svc.x", LONG_MS);
+            assertEquals(address(1), resolver.resolve("a.svc.x", LONG_MS));
+        }
+        records.put("b.svc.x", other);
+        resolver.resolve("b.svc.x", LONG_MS);
+        assertNull(resolver.resolve("a.svc.x", LONG_MS));
+    }
+
+    @Test
+    public void withoutAFallbackOnlyANewAnswerCounts() throws Exception {
+        resolver.fallsBack = false;
+        records.put("broker", address(1));
+        assertEquals(address(1), resolver.resolve("broker", LONG_MS));
+        isHanging = true;
+        assertNull(resolver.resolve("broker", 10));
+        hangingLookups.remove().run();
+        isHanging = false;
+        records.clear();
+        assertNull(resolver.resolve("broker", LONG_MS));
+    }
 
     @Test
     public void followsAChangedAddress() throws Exception {

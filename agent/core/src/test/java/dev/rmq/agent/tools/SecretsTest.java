@@ -39,6 +39,8 @@ public class SecretsTest {
         final List<Broker> brokers;
         boolean hasDns = true;
         boolean quotesRequests;
+        boolean isQuotaFull;
+        Json metadata;
 
         World(Broker... brokers) {
             this.brokers = Arrays.asList(brokers);
@@ -49,13 +51,22 @@ public class SecretsTest {
             if (quotesRequests && !isDryRun) {
                 throw new IOException(secret);
             }
+            if (isQuotaFull) {
+                throw new IOException("HTTP 403 exceeded quota");
+            }
             Json json = Json.parse(secret);
+            metadata = json.get("metadata");
             String name = json.get("metadata").get("name").text(null);
             boolean isNew = !passwords.containsKey(name);
             if (isNew && !isDryRun) {
                 passwords.put(name, json.get("stringData").get("password").text(null));
             }
             return isNew;
+        }
+
+        @Override
+        public boolean isMounted(String name) {
+            return isQuotaFull && passwords.containsKey(name);
         }
 
         @Override
@@ -86,6 +97,7 @@ public class SecretsTest {
 
         int run() {
             cluster.environment.put("BROKERS", "0 1");
+            cluster.environment.put("METADATA", "{\"labels\":{\"team\":\"a\\\"b\"}}");
             return new Secrets(cluster.context(), this, () -> this::call)
                     .run(Arrays.asList("user app app-secret", "administrator admin admin-secret"));
         }
@@ -131,6 +143,26 @@ public class SecretsTest {
         }
         assertEquals(isAbsent || isFree, world.passwords.containsKey(missing));
         assertEquals("kept", world.passwords.get(existing));
+    }
+
+    @Test
+    public void aFullQuotaBlocksOnlyAMissingSecret() {
+        World world = new World(Broker.ABSENT, Broker.ABSENT);
+        assertEquals(0, world.run());
+        assertEquals("a\"b", world.metadata.get("labels").get("team").text(""));
+        world.isQuotaFull = true;
+        assertEquals(0, world.run());
+        world.passwords.remove("app-secret");
+        assertThrows(FakeCluster.StillWaiting.class, world::run);
+        assertTrue(world.cluster.out().contains("app-secret cannot be created: HTTP 403"));
+    }
+
+    @Test
+    public void readsTheClusterDomainFromTheSearchList() {
+        String config =
+                "nameserver 10.96.0.10\nsearch svc.svc.k8s.example. svc.k8s.example. k8s.example\n";
+        assertEquals("k8s.example", KubernetesApi.searchedDomain(config));
+        assertEquals(null, KubernetesApi.searchedDomain("search example.com\n"));
     }
 
     @Test

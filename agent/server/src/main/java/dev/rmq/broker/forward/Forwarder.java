@@ -3,9 +3,11 @@ package dev.rmq.broker.forward;
 import dev.rmq.agent.Pod;
 import dev.rmq.agent.ha.Relay;
 
+import org.apache.rocketmq.common.Pair;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,6 +73,13 @@ final class Forwarder implements Relay {
         forwarder.dispatcher.setDaemon(true);
         forwarder.dispatcher.start();
         forwarder.gates.forEach(Gate::register);
+        for (RemotingServer server : servers) {
+            for (int code : Replies.CODES) {
+                Pair<NettyRequestProcessor, ExecutorService> stock = Gate.processor(server, code);
+                Replies replies = new Replies(forwarder, broker, stock.getObject1());
+                server.registerProcessor(code, replies, stock.getObject2());
+            }
+        }
         return forwarder;
     }
 
@@ -88,9 +98,22 @@ final class Forwarder implements Relay {
             request.free();
             return HeldRequest.unavailable("the request queue is full");
         }
+        request.protectFromTimeout();
         queue.add(request);
         LockSupport.unpark(dispatcher);
         return null;
+    }
+
+    /** Prolongs the forwarding. */
+    void onRequest() {
+        if (!isLocal) {
+            lastRequestAt = System.nanoTime();
+        }
+    }
+
+    @Override
+    public void announceStop() {
+        broker.announceStop();
     }
 
     @Override
@@ -189,7 +212,7 @@ final class Forwarder implements Relay {
     }
 
     /** An idle forwarder runs no client threads. */
-    private RemotingClient client() {
+    synchronized RemotingClient client() {
         if (!isClientStarted) {
             isClientStarted = true;
             client.start();

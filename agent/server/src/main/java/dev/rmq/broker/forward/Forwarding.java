@@ -1,6 +1,8 @@
 package dev.rmq.broker.forward;
 
+import dev.rmq.agent.Pod;
 import dev.rmq.agent.ha.Relay;
+import dev.rmq.broker.BrokerRepairs;
 import dev.rmq.install.Internals;
 import dev.rmq.install.Since;
 
@@ -15,9 +17,11 @@ import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Installs {@code broker.rollout.forward} in a broker. */
 @Since("5.1.4")
@@ -44,11 +48,25 @@ final class Forwarding implements LocalBroker {
     }
 
     static void install(BrokerController broker) {
+        // RocketMQ may have saved the key in the previous run.
+        BrokerRepairs.publish(broker, Relay.STOPPING_KEY, "false");
         List<RemotingServer> servers =
                 Arrays.asList(broker.getRemotingServer(), broker.getFastRemotingServer());
         // The broker's own client would replace each signature with the administrator's.
         NettyRemotingClient unsigned = new NettyRemotingClient(broker.getNettyClientConfig());
         Relay.INSTALLED.set(Forwarder.install(new Forwarding(broker), unsigned, servers));
+    }
+
+    @Override
+    public void announceStop() {
+        BrokerRepairs.publish(broker, Relay.STOPPING_KEY, "true");
+    }
+
+    @Override
+    public List<String> peers() throws IOException {
+        return Pod.AGENT.group().peers().stream()
+                .map(peer -> peer.address)
+                .collect(Collectors.toList());
     }
 
     @Override

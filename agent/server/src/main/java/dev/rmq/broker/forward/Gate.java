@@ -31,7 +31,7 @@ final class Gate implements NettyRequestProcessor {
         RequestCode.CHANGE_MESSAGE_INVISIBLETIME
     };
 
-    /** The other forwarded requests. Heartbeats and replies belong to a client's connection. */
+    /** The other forwarded requests. Heartbeats and {@link Replies} belong to a connection. */
     static final int[] READS = {
         RequestCode.PULL_MESSAGE,
         RequestCode.LITE_PULL_MESSAGE,
@@ -54,11 +54,14 @@ final class Gate implements NettyRequestProcessor {
         this.server = server;
         this.code = code;
         this.isWrite = isWrite;
-        Pair<NettyRequestProcessor, ExecutorService> own = server.getProcessorPair(code);
-        Pair<NettyRequestProcessor, ExecutorService> pair =
-                own == null ? server.getDefaultProcessorPair() : own;
+        Pair<NettyRequestProcessor, ExecutorService> pair = processor(server, code);
         stock = pair.getObject1();
         executor = pair.getObject2();
+    }
+
+    static Pair<NettyRequestProcessor, ExecutorService> processor(RemotingServer server, int code) {
+        Pair<NettyRequestProcessor, ExecutorService> own = server.getProcessorPair(code);
+        return own == null ? server.getDefaultProcessorPair() : own;
     }
 
     /**

@@ -2,14 +2,19 @@ package dev.rmq.broker.forward;
 
 import dev.rmq.broker.Responses;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.netty.RequestTask;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -17,6 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HeldRequest {
     private static final int OVERHEAD_BYTES = 1024;
     private static final int WRITE_TIMEOUT_MS = 10_000;
+
+    /** The Go client waits 3 s. */
+    private static final int GO_DEADLINE_MS = 2800;
 
     /** Longer than the clients' long polls. */
     private static final int READ_TIMEOUT_MS = 35_000;
@@ -27,7 +35,8 @@ final class HeldRequest {
     private final RemotingCommand request;
     private final AtomicLong totalBytes;
     private final AtomicBoolean isFreed = new AtomicBoolean();
-    private long size = OVERHEAD_BYTES;
+    private final long size;
+    private volatile Future<?> lastResort;
 
     /** Adds the request's size to {@code totalBytes} until it is freed. */
     HeldRequest(
@@ -39,9 +48,34 @@ final class HeldRequest {
         this.context = context;
         this.request = request;
         this.totalBytes = totalBytes;
-        size += request.getBody() == null ? 0 : request.getBody().length;
-        size += 2L * (request.getRemark() + request.getExtFields()).length();
+        size = sizeOf(request);
         totalBytes.addAndGet(size);
+    }
+
+    static long sizeOf(RemotingCommand request) {
+        long header = 2L * (request.getRemark() + request.getExtFields()).length();
+        return OVERHEAD_BYTES + header + (request.getBody() == null ? 0 : request.getBody().length);
+    }
+
+    /**
+     * Gives a Go client an error just before its send would time out, because rocketmq-client-go
+     * 2.1.2 panics when an asynchronous send does. It ignores a second response.
+     */
+    void protectFromTimeout() {
+        if (request.getLanguage() == LanguageCode.GO
+                && gate.isWrite
+                && !request.isOnewayRPC()
+                && !Responses.ignoresErrors(request)) {
+            RemotingCommand late = unknown(new TimeoutException());
+            late.setOpaque(request.getOpaque());
+            Channel channel = context.channel();
+            lastResort =
+                    channel.eventLoop()
+                            .schedule(
+                                    () -> channel.writeAndFlush(late),
+                                    GO_DEADLINE_MS,
+                                    TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Java and Go producers retry a synchronous send after this response. */
@@ -104,6 +138,9 @@ final class HeldRequest {
     void respond(RemotingCommand response) {
         free();
         if (response != null) {
+            if (lastResort != null) {
+                lastResort.cancel(false);
+            }
             Responses.send(context, request, response);
         }
     }

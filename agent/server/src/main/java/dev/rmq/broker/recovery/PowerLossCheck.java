@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,8 +29,6 @@ import java.util.function.LongSupplier;
  * for a broker that stays down. A master can have replicated more than it flushed.
  */
 final class PowerLossCheck implements RequestHook {
-    /** A broker that is gone for good must not stop its group for ever. */
-    static final long MAX_WAIT_MS = TimeUnit.MINUTES.toMillis(5);
 
     /** How long a complete replica lets a longer log go first, in case its own disk lost data. */
     static final long PRECEDENCE_MS = 30_000;
@@ -138,13 +135,15 @@ final class PowerLossCheck implements RequestHook {
                     return broker + " has more messages";
                 }
             } catch (Exception e) {
-                unknown = isComplete ? "" : broker + " does not respond";
+                unknown =
+                        isComplete
+                                ? ""
+                                : broker
+                                        + " does not respond. If it is gone for good, set its"
+                                        + " volume aside: see docs/guides/recover.md";
             }
         }
-        if (!unknown.isEmpty() && clock.getAsLong() - startedAt >= MAX_WAIT_MS) {
-            Pod.AGENT.log("continuing, although messages may be lost: " + unknown);
-            return "";
-        }
+
         return unknown;
     }
 

@@ -22,7 +22,7 @@ import java.util.Map;
 final class BlockedBroker implements RequestHook {
     /** Runs after {@code RetryProcessor} is installed, whose hook must come first. */
     static void install(BrokerController broker) throws IOException {
-        boolean isBlocked = LockoutGuard.isBlocked();
+        boolean isBlocked = LockoutGuard.locksOut();
         if (isBlocked) {
             broker.registerServerRPCHook(new BlockedBroker());
         }

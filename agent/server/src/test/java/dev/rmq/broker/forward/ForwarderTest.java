@@ -112,6 +112,42 @@ public final class ForwarderTest implements LocalBroker {
     }
 
     @Override
+    public void announceStop() {}
+
+    @Override
+    public List<String> peers() {
+        return List.of(old.address(), successor.address());
+    }
+
+    @Test
+    public void aReplyIsOfferedOnceToThePeersIfItsRequesterIsNotConnected() throws Exception {
+        int reply = RequestCode.SEND_REPLY_MESSAGE_V2;
+        assertEquals("old", send(reply, 1).get().getRemark());
+        assertTrue(successor.received.isEmpty());
+
+        old.code = ResponseCode.SYSTEM_ERROR;
+        assertEquals("successor", send(reply, 2).get().getRemark());
+        assertEquals(List.of("{Signature=of the client} 2"), successor.received);
+
+        successor.disconnects = true;
+        assertEquals("old", send(reply, 3).get().getRemark());
+        assertEquals(2, old.received.stream().filter(seen -> seen.endsWith(" 3")).count());
+    }
+
+    @Test
+    public void aGoClientGetsAnErrorWhileTheSuccessorIsSilent() throws Exception {
+        successor.permits.drainPermits();
+        forward();
+        Future<RemotingCommand> ofJava = sendAndAwaitQueued(1);
+        RemotingCommand request = RemotingCommand.createRequestCommand(SEND_MESSAGE, null);
+        request.setLanguage(LanguageCode.GO);
+        request.setBody(new byte[1]);
+        RemotingCommand response = client.invoke(old.address(), request, 30_000).get();
+        assertEquals(ResponseCode.SYSTEM_ERROR, response.getCode());
+        assertFalse(ofJava.isDone());
+    }
+
+    @Override
     public void flush() {
         isFlushed = true;
     }

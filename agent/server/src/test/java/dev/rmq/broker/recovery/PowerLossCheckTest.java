@@ -139,10 +139,10 @@ public class PowerLossCheckTest implements PowerLossCheck.Peers {
     }
 
     @Test
-    public void onlyTheWaitForAnUnreachableBrokerEnds() {
+    public void theWaitForAnUnreachableBrokerEndsOnlyWhenItRespondsOrThisOneIsOutOfSync() {
         PowerLossCheck check = start("second-boot");
-        now += PowerLossCheck.MAX_WAIT_MS;
-        assertFalse(registers(check, "down", "ahead"));
-        assertTrue(registers(check, "down", "equal"));
+        now += 1L << 40;
+        assertFalse(registers(check, "down", "equal"));
+        assertTrue(registers(check));
     }
 }
